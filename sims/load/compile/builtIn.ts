@@ -10,6 +10,8 @@ import { printDesign } from '../../../src/design/text/print.ts'
 import { type Json, once, type ScenarioNode } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'
 import { buildNodes } from './nodes.ts'
+import { chooseLayouts, simulatedDesignOf } from './sampleLayout.ts'
+import { markSampled } from './sampleNodes.ts'
 import { wireDesign } from './wiring.ts'
 
 type Nodes = readonly ScenarioNode[]
@@ -26,8 +28,10 @@ export function parseStatements(statements: string): Design {
   return parsed.value.design
 }
 
+/** A design that states a sample is at a real product's size, and has the default capacities of new components. */
 export function parseBuiltIn(statements: string): Design {
-  return stateCapacities(parseStatements(statements))
+  const design = parseStatements(statements)
+  return design.sample === undefined ? stateCapacities(design) : design
 }
 
 /** The complete text of a built-in design, as users see it. */
@@ -37,7 +41,13 @@ export function designText(statements: string): string {
 
 /** Skips the compiler's checks, which would slow down loading the system. A test runs them. */
 function buildUnchecked(design: Design): Nodes {
-  return buildNodes({ design, wires: wireDesign(design) })
+  const wired = { design, wires: wireDesign(design) }
+  const sample = design.sample ?? 1
+  const layouts = chooseLayouts(wired, sample)
+  if (layouts === null) return buildNodes(wired)
+  const simulated = simulatedDesignOf(design, layouts)
+  const running = { design: simulated, wires: wireDesign(simulated) }
+  return markSampled(buildNodes(running), layouts, sample, running)
 }
 
 export function nodesFromText(statements: string): Nodes {

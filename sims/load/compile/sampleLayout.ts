@@ -20,8 +20,9 @@ export interface Layout {
   readonly partitions?: readonly number[]
 }
 
+export const MAX_UNSAMPLED_UNITS = 16
 /** A component keeps up to the first number of servers or shards. A design with too many nodes tries the next. */
-const UNIT_LIMITS = [16, 8, 4, 2]
+const UNIT_LIMITS = [MAX_UNSAMPLED_UNITS, 8, 4, 2]
 const MAX_TIERS = 12
 const MAX_ALIKE = 10
 const MIN_PARTITIONS = 32
@@ -83,19 +84,16 @@ function withUnits(component: Component, count: number): Component {
   return { ...component, options: sharded, count, placement: spread(count, regions) }
 }
 
-/** Interchangeable servers are sampled region by region. */
+/**
+ * Interchangeable servers are sampled region by region. The number of nodes does not depend on how the count divides,
+ * or else 66 servers would have less left after a crash than 65.
+ */
 function sampleAlike(real: Component, limit: number): Pick<Layout, 'simulated' | 'units'> {
   const totals = real.placement.length === 0 ? [real.count] : real.placement.map(({ count }) => count)
-  const counts = totals.map((total) => chooseCount(total, Math.max(2, Math.floor(limit / totals.length))))
+  const counts = totals.map((total) => Math.min(total, Math.max(2, Math.floor(limit / totals.length))))
   const placement = real.placement.map(({ region }, i) => ({ region, count: counts[i]! }))
   const units = counts.flatMap((count, i) => range(count).map(() => totals[i]! / count))
   return { simulated: { ...withUnits(real, units.length), placement }, units }
-}
-
-/** Prefers a divisor, so that a node stands for a whole number of servers. */
-function chooseCount(total: number, limit: number): number {
-  if (total <= limit) return total
-  return range(limit, limit / 2, -1).find((count) => total % count === 0) ?? limit
 }
 
 /** A simulated partition processes one record at a time, so it cannot stand for more partitions than a record does for records. */

@@ -2,6 +2,7 @@
 
 import type { Design, Flow } from '../../../src/design/design.ts'
 import { actionOf } from '../../../src/design/operations.ts'
+import { formatThousands } from '../../../src/kit/index.ts'
 import type { FixedFlow } from './challenge.ts'
 import type { FixedFlows } from './flowTraffic.ts'
 
@@ -22,7 +23,7 @@ export function fixActionFlows(design: Design, fixed: readonly FixedFlow[]): Fix
     const { name: _name, ...options } = own
     if (flow.options.rate !== own.rate || (own.keys && flow.options.keys !== own.keys))
       overrides.push(
-        `The flow “${flow.name}” runs with ${own.rate} req/s${own.keys ? ` and ${own.keys} keys` : ''}.`,
+        `The flow “${flow.name}” runs with ${formatThousands(own.rate)} req/s${own.keys ? ` and ${formatThousands(own.keys)} keys` : ''}.`,
       )
     return { ...flow, options }
   })

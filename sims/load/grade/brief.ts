@@ -13,11 +13,12 @@ import { KINDS, kindSpecOf } from '../../../src/design/kinds.ts'
 import { kindName } from '../../../src/design/text/vocabulary.ts'
 import { formatThousands, joinWithAnd, type Scenario } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
+import { MAX_UNSAMPLED_UNITS } from '../compile/sampleLayout.ts'
 import type { Challenge, Given, Limit, Metric, Requirement } from './challenge.ts'
 import { MANAGED_NODES } from './cost.ts'
 import { DEFAULT_DEADLINE_S } from './drill.ts'
 import { METRICS } from './metrics.ts'
-import { componentOf, serverOf, workloadOf } from './roles.ts'
+import { componentOf, sampleOfChallenge, serverOf, workloadOf } from './roles.ts'
 
 const PREPOSITIONS: Partial<Record<Metric, string>> = {
   degraded: 'without',
@@ -59,7 +60,7 @@ export function describeJob({ job }: Challenge) {
 }
 
 export function describeBudget({ budget }: Challenge) {
-  return { id: 'budget', title: 'Cost', text: `Stay within ${budget} cost units.` }
+  return { id: 'budget', title: 'Cost', text: `Stay within ${formatThousands(budget)} cost units.` }
 }
 
 export function writeBrief(challenge: Challenge, { id, title, line }: Scenario): ChallengeBrief {
@@ -76,8 +77,9 @@ export function writeBrief(challenge: Challenge, { id, title, line }: Scenario):
       describeBudget(challenge),
     ],
     workload:
-      challenge.flows?.map(({ name, action, rate }) => `${name}: ${rate} req/s. ${ACTIONS[action].help}`) ??
-      groups.map((users) => `${users.name}: ${describeOptions(users)}`),
+      challenge.flows?.map(
+        ({ name, action, rate }) => `${name}: ${formatThousands(rate)} req/s. ${ACTIONS[action].help}`,
+      ) ?? groups.map((users) => `${users.name}: ${describeOptions(users)}`),
     slice:
       slice === undefined
         ? null
@@ -87,6 +89,7 @@ export function writeBrief(challenge: Challenge, { id, title, line }: Scenario):
       describeServer(challenge, 'store'),
       ...(challenge.servers?.cache ? [`Cache server: ${describeOptions(serverOf(challenge, 'cache'))}`] : []),
       ...givens.map(describeGiven),
+      ...describeSample(challenge),
       ...(challenge.homeRegion === undefined
         ? []
         : [`Components without a region run in ${challenge.homeRegion}`]),
@@ -118,6 +121,15 @@ export function writeBrief(challenge: Challenge, { id, title, line }: Scenario):
     answers,
     mistakes,
   }
+}
+
+function describeSample(challenge: Challenge): string[] {
+  const sample = sampleOfChallenge(challenge)
+  if (sample === 1) return []
+  return [
+    `Grading simulates 1 in ${formatThousands(sample)} requests. Rates and backlogs are real numbers, but lost, duplicated and other wrong results are counted in the sample`,
+    `A fault on one server hits one simulated node. In a service with over ${MAX_UNSAMPLED_UNITS} servers, that is a tenth of them`,
+  ]
 }
 
 function describeOptions(component: Component): string {

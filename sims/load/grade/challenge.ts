@@ -16,7 +16,12 @@ export interface Challenge {
   readonly sharesEntry?: true
   /** The default region for components that do not specify one. Needed only if the workload has regions. */
   readonly homeRegion?: string
-  /** The scale factor: the real system is this many times larger than the simulated one. */
+  /**
+   * One request in this many is simulated. Rates and budgets are real numbers, and servers have realistic capacities
+   * unless `servers` says otherwise. If omitted, the challenge is a small model whose every request is simulated.
+   */
+  readonly sample?: number
+  /** For a small model: the real system is this many times larger. */
   readonly slice?: number
   /** The options applied to every server of each kind, such as "workers=2, service-time=10ms". */
   readonly servers?: Readonly<Partial<Record<ServerKind, string>>>
@@ -144,7 +149,8 @@ type FaultEffect =
   | (ServerFault & {
       /**
        * Each matching component is targeted in a separate run. The fault hits the component's leader, or its busiest
-       * server if there is no leader. With `isWhole`, the fault hits all of the component's servers.
+       * server if there is no leader. In a sampled run, that node can stand for several servers. With `isWhole`, the
+       * fault hits all of the component's servers.
        */
       readonly target: Selector
       readonly isWhole?: true

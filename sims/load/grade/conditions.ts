@@ -31,6 +31,7 @@ import {
   hasRole,
   isSameName,
   listUsers,
+  sampleOfChallenge,
   serverOf,
   workloadOf,
 } from './roles.ts'
@@ -50,12 +51,12 @@ export interface Conditioned {
 export function applyConditions(challenge: Challenge, written: Wired): Result<Conditioned> {
   const overrides: string[] = []
   const workload = workloadOf(challenge)
-  const matched = matchUsers(challenge, resolveSlice(challenge, written, overrides), workload, overrides)
+  const matched = matchUsers(challenge, fixScale(challenge, written, overrides), workload, overrides)
   if (!matched.ok) return matched
   const before: GradedDesign = { challenge, design: matched.value, wires: wireDesign(matched.value) }
-  const components = before.design.components.map((each) =>
-    stateCapacity(fixComponent(each, before, workload)),
-  )
+  const components = before.design.components
+    .map((each) => fixComponent(each, before, workload))
+    .map((each) => (challenge.sample === undefined ? stateCapacity(each) : each))
   const fixed = normalize({ ...before.design, components, distances: workload.distances })
   const design = withZoneDistances(fixed)
   const after = { design, wires: wireDesign(design) }
@@ -72,6 +73,15 @@ export function applyConditions(challenge: Challenge, written: Wired): Result<Co
   if (!traffic.ok) return traffic
   overrides.push(...traffic.value.overrides)
   return { ok: true, value: { design: { ...design, flows: traffic.value.flows }, overrides } }
+}
+
+/** A submission cannot choose how few of its requests are simulated. */
+function fixScale(challenge: Challenge, written: Wired, overrides: string[]): Design {
+  const sample = sampleOfChallenge(challenge)
+  const { sample: own = sample } = written.design
+  if (own !== sample)
+    overrides.push(`The design runs with “sample 1:${sample}” instead of “sample 1:${own}”.`)
+  return { ...resolveSlice(challenge, written, overrides), sample }
 }
 
 /**

@@ -1,5 +1,6 @@
 // Metrics about the effects of requests: which servers did the work, and the order in which writes were applied.
 
+import { sum } from 'd3-array'
 import type { Measurement } from '../../../src/design/index.ts'
 import { boxPlan } from '../../../src/design/plan.ts'
 import { joinWithAnd } from '../../../src/kit/index.ts'
@@ -46,12 +47,13 @@ export function measureOutdated(span: Span, { component = '' }: Limit): Measurem
 
 export function measureActiveServers(span: Span, { component = '' }: Limit): Measurement {
   const { from, to } = span
-  const active = to.servers
-    .filter(({ box, busyUs }, i) => isSameName(box, component) && busyUs > from.servers[i]!.busyUs)
-    .map(({ id }) => id)
+  const active = to.servers.filter(
+    ({ box, busyUs }, i) => isSameName(box, component) && busyUs > from.servers[i]!.busyUs,
+  )
   const text =
     active.length === 0
       ? `No server of ${component} did any work.`
-      : `The work ran on ${joinWithAnd(active)}.`
-  return { value: active.length, atUs: to.atUs, ...withFaults(span, [text], component) }
+      : `The work ran on ${joinWithAnd(active.map(({ id }) => id))}.`
+  const value = Math.round(sum(active, ({ standsFor }) => standsFor))
+  return { value, atUs: to.atUs, ...withFaults(span, [text], component) }
 }

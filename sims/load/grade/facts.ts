@@ -15,7 +15,7 @@ import type { Call } from '../model/calls/callState.ts'
 import type { FailureReason } from '../model/requests/messages.ts'
 import type { DrillRun } from './drill.ts'
 import { describeConflict, describeFanOut, describeReadFanOut } from './evidence.ts'
-import { listUsers } from './roles.ts'
+import { listUsers, sampleOfChallenge } from './roles.ts'
 import type { Request, Sample } from './run.ts'
 
 export type Finding = Pick<Measurement, 'explanation' | 'component'>
@@ -46,6 +46,11 @@ const OUTCOMES: Partial<Record<FailureReason, string>> = {
   noQuorum: 'found no quorum',
   underMinIsr: 'found too few in-sync replicas',
   conflict: 'gave up on a conflict',
+}
+
+/** Estimates how many real requests or jobs a count in the sample stands for. */
+export function toRealCount({ graded }: Span, count: number): number {
+  return count * sampleOfChallenge(graded.challenge)
 }
 
 /** Lists the facts, and then the faults that the drill injected. The component defaults to the first fault's target. */
@@ -83,7 +88,9 @@ function observe(span: Span, names: readonly string[]) {
   const busy = measureBetween(span.from, span.to).components.find(
     ({ name, peakUtilization }) => names.includes(name) && peakUtilization >= BUSY,
   )
-  const counts = calls.map(({ from, to, count }) => `${formatThousands(count)} from ${from} to ${to}`)
+  const counts = calls.map(
+    ({ from, to, count }) => `${formatThousands(toRealCount(span, count))} from ${from} to ${to}`,
+  )
   const average =
     busy && busy.utilization < BUSY ? `, and ${busy.name} averaged ${percent(busy.utilization)}%` : ''
   const facts: Fact[] = [
@@ -110,7 +117,7 @@ export function reportErrors(span: Span, errors: readonly Request[]): Finding {
   const { run, strikes, to } = span
   const outcomes = [...group(errors, ({ why }) => OUTCOMES[why] ?? 'got an error')]
     .sort(([, a], [, b]) => b.length - a.length)
-    .map(([outcome, all]) => `${pluralize(all.length, 'request')} ${outcome}`)
+    .map(([outcome, all]) => `${pluralize(toRealCount(span, all.length), 'request')} ${outcome}`)
   const faultUs = strikes[0]?.atUs ?? 0
   const earlier = run.requests.filter(({ why, endUs }) => why !== '' && endUs! <= faultUs).length
   const outage = findOutageSince(run.truth.ledger.tally, run, span.from.atUs)
@@ -121,7 +128,8 @@ export function reportErrors(span: Span, errors: readonly Request[]): Finding {
     [
       `${joinWithAnd(outcomes)}.`,
       outage !== undefined && `${describeOutage(outage)}.`,
-      earlier > 0 && `${pluralize(earlier, 'request')} had already failed before the first fault.`,
+      earlier > 0 &&
+        `${pluralize(toRealCount(span, earlier), 'request')} had already failed before the first fault.`,
       ...facts,
       has('conflict') && describeConflict(run),
       has('full') && describeFanOut(run, to.atUs),
@@ -181,7 +189,7 @@ export function observeBacklog(span: Span, { atUs, oldest, waitingJobs }: Sample
   const timeout = isLog ? `session timeout is ${sessionUs / S} s` : `visibility timeout is ${visibleUs / S} s`
   const backlog = oldest.isDead
     ? `${box} dead-lettered a valid job, which is never processed.`
-    : `The backlog of ${box} was ${pluralize(waitingJobs, 'job')}, and the oldest had waited ${age}. Its ${timeout}.`
+    : `The backlog of ${box} was ${pluralize(toRealCount(span, waitingJobs), 'job')}, and the oldest had waited ${age}. Its ${timeout}.`
   const behind = downstreamOf(holder, nodes).map((node) => boxPlan(node).box)
   const { facts, component = box } = observe(span, behind)
   return { facts: [backlog, ...facts], component }

@@ -10,14 +10,16 @@ import {
 import { hasBrokers } from '../../../src/design/stream.ts'
 import type { Link } from '../../../src/engine/intervention.ts'
 import { type Command, formatThousands, type NodeId } from '../../../src/kit/index.ts'
-import { isReplicated, listNodes } from '../compile/databases.ts'
+import { type DesignNode, isReplicated, listNodes } from '../compile/databases.ts'
 import { distanceUs } from '../compile/defaults.ts'
+import { chooseLayouts } from '../compile/sampleLayout.ts'
 import { wiresTo } from '../compile/wiring.ts'
 import { findLeader, listShards } from '../model/databases/status.ts'
 import { findMostExposed, listClusters } from '../model/kafka/status.ts'
+import { type FleetMemory, serversBehind } from '../model/sampling/weight.ts'
 import { findFlow } from './actionFlows.ts'
 import type { Fault, ServerFault } from './challenge.ts'
-import { type GradedDesign, isExternal, listUsers, selectComponents } from './roles.ts'
+import { type GradedDesign, isExternal, listUsers, sampleOfChallenge, selectComponents } from './roles.ts'
 import type { Run } from './run.ts'
 
 /** Locations closer than this are zones of the same region. */
@@ -83,11 +85,13 @@ export function planFaultInjection(
   }
   const component = findTarget(graded, fault, turn)
   if (component === null) return null
-  const servers = fault.isWhole ? idsOf(component) : [pickServer(component, fault.kind === 'destroy', run)]
-  if (fault.kind === 'failover') return failOver(servers[0]!, component)
+  const ids = idsOf(graded, component)
+  const servers = fault.isWhole ? ids : [pickServer(component, ids, fault.kind === 'destroy', run)]
+  const victim = fault.isWhole ? component.name : describeServer(servers[0]!, run)
+  if (fault.kind === 'failover') return failOver(servers[0]!, victim, ids, component)
   return {
     commands: servers.map((node) => commandFor(fault, node, graded, component)),
-    text: `${fault.isWhole ? component.name : servers[0]} ${VERBS[fault.kind]}`,
+    text: `${victim} ${VERBS[fault.kind]}`,
     component,
   }
 }
@@ -105,28 +109,47 @@ const VERBS: Readonly<Record<ServerFault['kind'], string>> = {
   lostResponses: 'lost responses',
 }
 
-function idsOf(component: Component): NodeId[] {
-  return listNodes(component).flatMap(({ id, isManager }) => (isManager ? [] : id))
+/** A large component has fewer nodes than servers. */
+function listSimulatedNodes(graded: GradedDesign, component: Component): DesignNode[] {
+  const layouts = chooseLayouts(graded, sampleOfChallenge(graded.challenge))
+  return listNodes(layouts?.find(({ real }) => real.name === component.name)?.simulated ?? component)
 }
 
-function failOver(node: NodeId, component: Component): InjectedFault {
+function idsOf(graded: GradedDesign, component: Component): NodeId[] {
+  return listSimulatedNodes(graded, component).flatMap(({ id, isManager }) => (isManager ? [] : id))
+}
+
+function listOtherIds(graded: GradedDesign, node: NodeId): NodeId[] {
+  const nodes = graded.design.components.flatMap((each) => listSimulatedNodes(graded, each))
+  return nodes.flatMap(({ id }) => (id === node ? [] : id))
+}
+
+function countServersBehind(id: NodeId, { nodes }: Run): number {
+  const node = nodes.find((each) => each.id === id)!
+  return serversBehind(node, node.memory as FleetMemory | null)
+}
+
+function describeServer(id: NodeId, run: Run): string {
+  const servers = Math.round(countServersBehind(id, run))
+  return servers > 1 ? `${id}, which stands for ${formatThousands(servers)} servers,` : id
+}
+
+function failOver(node: NodeId, victim: string, ids: readonly NodeId[], component: Component): InjectedFault {
   const destroy: Command = { kind: 'crash', node, loseDisk: true }
   if (!isReplicated(component))
-    return { commands: [destroy], undo: [], text: `${node} ${VERBS.destroy}`, component }
-  const links = idsOf(component)
-    .filter((id) => id !== node)
-    .map((id): Link => [node, id])
+    return { commands: [destroy], undo: [], text: `${victim} ${VERBS.destroy}`, component }
+  const links = ids.filter((id) => id !== node).map((id): Link => [node, id])
   return {
     commands: [{ kind: 'cut', name: `${node} cannot replicate`, links }],
     undo: [destroy],
-    text: `${node} ${VERBS.failover}`,
+    text: `${victim} ${VERBS.failover}`,
     component,
   }
 }
 
 function restartServices(graded: GradedDesign): InjectedFault {
   const commands = selectComponents(graded, 'service')
-    .flatMap(idsOf)
+    .flatMap((service) => idsOf(graded, service))
     .flatMap((node): Command[] => [
       { kind: 'crash', node },
       { kind: 'restart', node },
@@ -143,7 +166,7 @@ function spikeFlow(
     {
       kind: 'plan',
       name: `“${flow.name}” traffic to ${formatThousands(Number(flow.options.rate) * by)} req/s`,
-      nodes: idsOf(findComponent(graded.design, flow.from)!),
+      nodes: idsOf(graded, findComponent(graded.design, flow.from)!),
       plan: { flows: { [graded.design.flows!.indexOf(flow)]: { factor: by } } },
     },
   ]
@@ -174,16 +197,13 @@ function commandFor(
     case 'errors':
       return { kind: 'degrade', name: 'faulty', node, plan: { errors: fault.share } }
     case 'lostResponses': {
-      const callers = new Set(wiresTo(graded.wires, component).flatMap(({ from }) => idsOf(from)))
+      const callers = new Set(wiresTo(graded.wires, component).flatMap(({ from }) => idsOf(graded, from)))
       return { kind: 'loss', links: [...callers].map((to): Link => [node, to]), probability: fault.share }
     }
-    case 'delay': {
-      const others = graded.design.components.flatMap(listNodes).filter(({ id }) => id !== node)
-      return { kind: 'hold', links: others.map(({ id }): Link => [node, id]) }
-    }
+    case 'delay':
+      return { kind: 'hold', links: listOtherIds(graded, node).map((id): Link => [node, id]) }
     case 'isolate': {
-      const others = graded.design.components.flatMap(listNodes).filter(({ id }) => id !== node)
-      const links = others.flatMap(({ id }): Link[] => [
+      const links = listOtherIds(graded, node).flatMap((id): Link[] => [
         [node, id],
         [id, node],
       ])
@@ -196,17 +216,22 @@ function commandFor(
  * Picks the server to target. This is the leader of the busiest shard or, with `followsWrite`, the leader of the most
  * recently written shard. If there is no leader, the busiest or the most recently written server is picked.
  */
-function pickServer(component: Component, followsWrite: boolean, run: Run): NodeId {
+function pickServer(
+  component: Component,
+  servers: readonly NodeId[],
+  followsWrite: boolean,
+  run: Run,
+): NodeId {
   const { nodes, truth, coordinator } = run
   if (followsWrite && coordinator !== null) return coordinator
   const cluster = listClusters(nodes).find(({ box }) => box === component.name)
   const exposed = followsWrite && cluster && findMostExposed(cluster)
   if (exposed) return exposed
-  const loadOf = (id: NodeId) => truth.requests[nodes.findIndex((node) => node.id === id)]!
+  const loadOf = (id: NodeId) =>
+    truth.requests[nodes.findIndex((node) => node.id === id)]! / countServersBehind(id, run)
   const busiestOf = (ids: readonly NodeId[]) =>
     ids.reduce((best, id) => (loadOf(id) > loadOf(best) ? id : best))
-  const server =
-    (followsWrite ? findLatestWriter(idsOf(component), run) : null) ?? busiestOf(idsOf(component))
+  const server = (followsWrite ? findLatestWriter(servers, run) : null) ?? busiestOf(servers)
   const shards = listShards(nodes).filter(({ box }) => box === component.name)
   const shard = shards.findIndex(({ plan }) => plan.members.includes(server))
   const leader = findLeader(nodes, component.name, Math.max(0, shard))
@@ -229,7 +254,7 @@ function changeTraffic(graded: GradedDesign, fault: Extract<Fault, { kind: 'traf
       const plan = { rate, ...(isOneKey && planKeys(graded, users, keys ?? Number(users.options.keys))) }
       const source = listUsers(graded).length > 1 ? ` from ${users.name}` : ''
       const name = `traffic${source} to ${formatThousands(rate)} req/s${plan.keys === 1 ? ONE_KEY : ''}`
-      return { kind: 'plan', name, nodes: idsOf(users), plan }
+      return { kind: 'plan', name, nodes: idsOf(graded, users), plan }
     })
   const text = `traffic${only === undefined ? '' : ` from ${only}`} rose ${factor}×${isOneKey ? ONE_KEY : ''}`
   return { commands: scale(factor, 1), undo: scale(1), text, component: null }
@@ -248,7 +273,7 @@ function loseRegion(graded: GradedDesign, turn: number): InjectedFault {
   const nodes = design.components
     .filter((component) => component.kind !== 'users' && !isExternal(graded, component))
     .flatMap((component) =>
-      listNodes(component).filter(({ region }) =>
+      listSimulatedNodes(graded, component).filter(({ region }) =>
         region === null
           ? component.placement.length === 0 && component.kind !== 'balancer'
           : distanceUs(design, region, lost!) < MIN_REGION_DISTANCE_US,

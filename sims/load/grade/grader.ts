@@ -12,7 +12,7 @@ import type {
   Trial,
   TrialResult,
 } from '../../../src/design/index.ts'
-import type { Scenario, World } from '../../../src/kit/index.ts'
+import { formatThousands, type Scenario, type World } from '../../../src/kit/index.ts'
 import { findFlow } from './actionFlows.ts'
 import {
   describeBudget,
@@ -191,10 +191,10 @@ function scoreBudget(challenge: Challenge, { total, limit, items }: Cost): Score
     ...describeBudget(challenge),
     status: total > limit ? 'failed' : 'passed',
     metric: 'cost',
-    measured: { value: total, text: `${total} units` },
-    required: { value: limit, text: `at most ${limit} units` },
+    measured: { value: total, text: `${formatThousands(total)} units` },
+    required: { value: limit, text: `at most ${formatThousands(limit)} units` },
     ...(total > limit && {
-      explanation: `The largest item is ${largest!.component}, at ${largest!.cost} units.`,
+      explanation: `The largest item is ${largest!.component}, at ${formatThousands(largest!.cost)} units.`,
       component: largest!.component,
     }),
   }

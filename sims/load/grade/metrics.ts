@@ -17,11 +17,12 @@ import {
   reportErrors,
   reportLatency,
   type Span,
+  toRealCount,
   withFaults,
 } from './facts.ts'
 import { measureInvariant, measureUnanswered } from './invariants.ts'
 import { holdsOnlyRecord } from './records.ts'
-import { componentOf, isSameName } from './roles.ts'
+import { componentOf, isSameName, sampleOfChallenge } from './roles.ts'
 import type { Request } from './run.ts'
 
 interface MetricSpec {
@@ -29,6 +30,15 @@ interface MetricSpec {
   readonly format: (value: number) => string
   readonly measure: (span: Span, limit: Limit) => Measurement
 }
+
+/** Like violations of invariants, these are not multiplied: one incident in a sample says little about how many are real. */
+const SAMPLE_COUNTS: readonly Metric[] = [
+  'lostWrites',
+  'lostRecords',
+  'duplicateWrites',
+  'outdatedWrites',
+  'deadLetters',
+]
 
 const round = (value: number) => formatThousands(value >= 10 ? Math.round(value) : Number(value.toFixed(1)))
 const formatShare = (share: number) => `${Number((share * 100).toFixed(share < 0.1 ? 1 : 0))}%`
@@ -71,7 +81,17 @@ export function measure(drilled: DrillRun, stated: Limit): Measurement & { reado
   const limit = stated.afterS ? { ...stated, afterS: stated.afterS + drilled.run.extraS } : stated
   const samples = drilled.run.samples.slice((limit.afterS ?? 0) * SAMPLES_PER_S)
   const span = { ...drilled, samples, from: samples[0]!, to: samples.at(-1)! }
-  return { ...METRICS[limit.metric].measure(span, limit), method: describeMethod(span, limit) }
+  const method = describeMethod(span, limit) + describeSampling(span, limit)
+  return { ...METRICS[limit.metric].measure(span, limit), method }
+}
+
+function describeSampling({ graded }: Span, { metric }: Limit): string {
+  const sample = sampleOfChallenge(graded.challenge)
+  if (sample === 1) return ''
+  const share = `1 in ${formatThousands(sample)} requests`
+  return metric in INVARIANTS || SAMPLE_COUNTS.includes(metric)
+    ? ` The count is that of the simulated sample, ${share}.`
+    : ` Estimated from ${share}.`
 }
 
 function describeMethod({ run, from, to, deadlineUs }: Span, { metric, afterS }: Limit): string {
@@ -152,8 +172,8 @@ function secondsOf({ from, to }: Span): number {
 }
 
 function measureGoodput(span: Span, limit: Limit): Measurement {
-  const value =
-    selectRequests(span, limit).filter((request) => !isError(span, request)).length / secondsOf(span)
+  const served = selectRequests(span, limit).filter((request) => !isError(span, request))
+  const value = toRealCount(span, served.length) / secondsOf(span)
   if ('min' in limit) return { ...measureErrors(span, limit), value }
   const explanation = `Too many requests from ${limit.users ?? 'the users'} were admitted.${describeLocalLimit(span)}`
   return { value, atUs: span.to.atUs, explanation, component: null }
@@ -246,11 +266,12 @@ function measureDegraded(span: Span, { component }: Limit): Measurement {
 
 function measureRequestRate(span: Span, { component = '' }: Limit): Measurement {
   const { run, from, to, graded } = span
-  const requests = run.nodes.reduce(
+  const simulated = run.nodes.reduce(
     (sum, node, i) =>
       sum + (isSameName(boxPlan(node).box, component) ? to.requests[i]! - from.requests[i]! : 0),
     0,
   )
+  const requests = toRealCount(span, simulated)
   const { explanation } = withFaults(span, [
     `${component} received ${pluralize(requests, 'request')} in ${secondsOf(span)} s, including retries.`,
   ])

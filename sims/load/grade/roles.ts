@@ -12,6 +12,11 @@ export interface GradedDesign extends Wired {
   readonly challenge: Challenge
 }
 
+const REAL_SERVERS: Challenge['servers'] = {
+  service: 'workers=8, service-time=4ms',
+  store: 'workers=8, service-time=400us',
+}
+
 /** Grading asks for the same few statements many times. */
 const parse = memoize(parseStatements)
 
@@ -23,8 +28,13 @@ export function componentOf({ declaration }: Given): Component {
   return parse(declaration).components[0]!
 }
 
+export function sampleOfChallenge({ sample = 1 }: Challenge): number {
+  return sample
+}
+
 /** A server of this kind, with the options that the challenge fixes. */
-export function serverOf({ servers = {} }: Challenge, kind: ServerKind): Component {
+export function serverOf(challenge: Challenge, kind: ServerKind): Component {
+  const servers = { ...(challenge.sample !== undefined && REAL_SERVERS), ...challenge.servers }
   const options = kind in servers ? `[${servers[kind]}]` : ''
   return parse(`server: ${kindName(kind)} ${options}`).components[0]!
 }
