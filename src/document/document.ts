@@ -13,14 +13,22 @@ import { findChaosScenario } from '../kit/chaos/scenarios.ts'
 import type { Scenario } from '../kit/story/scenario.ts'
 import type { Sim } from '../kit/system/sim.ts'
 import { checkRule, checkSetting, startSettings, worldSpec } from '../kit/system/worldSpec.ts'
-import { type Grammar, LATEST_GRAMMAR } from '../kit/topology/grammar.ts'
+import type { Grammar } from '../kit/topology/grammar.ts'
 import { quoted, type Result, summarizeProblems } from '../kit/util/result.ts'
 import { isSameJson } from '../kit/util/sameJson.ts'
 import { nearest } from '../kit/util/suggestions.ts'
 import { checkCode } from './code.ts'
 import { commandProblem, nodeProblem, nodesOf } from './commands.ts'
 import { checkDraft, type Draft } from './draft.ts'
-import { checkRunnableDesign, linePart, lineProblem, type Place, placeOf, type TopologyPart } from './line.ts'
+import {
+  checkRunnableDesign,
+  linePart,
+  lineProblem,
+  type Place,
+  placeOf,
+  stockPart,
+  type TopologyPart,
+} from './line.ts'
 import { type Handout, type OwnStory, readHandout, readStory } from './ownStory.ts'
 import { type PuzzleRef, readPuzzle } from './puzzle.ts'
 import { documentSchema, parseIntervention, schemaErrorText } from './schema.ts'
@@ -96,7 +104,7 @@ export function stockSeed({ seed, seedOfDice1 = seed }: Scenario, dice: DiceVers
 
 /** A run document for the unmodified scenario. */
 export function stockDocument({ sim, scenario }: Place, dice: DiceVersion = LATEST_DICE): RunDocument {
-  const own = linePart({ sim, scenario }, undefined, LATEST_GRAMMAR)
+  const own = stockPart({ sim, scenario })
   return {
     v: versionOf(own),
     ...own,
@@ -309,7 +317,7 @@ function goodTopology(
     const start = goodPart(startDesign, (value) => checkRunnableDesign(stock, value), problems)
     return { design: checked, ...(start && { startDesign: start }) }
   }
-  if (line === undefined) return linePart(stock, undefined, design ? LATEST_GRAMMAR : grammar)
+  if (line === undefined) return design ? stockPart(stock) : linePart(stock, undefined, grammar)
   const problem = lineProblem(stock, line, grammar)
   if (problem !== null) problems.push(problem)
   return linePart(stock, problem === null ? line : undefined, grammar)

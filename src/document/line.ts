@@ -45,11 +45,17 @@ export function isSameTopology(a: TopologyPart, b: TopologyPart): boolean {
   return isSameJson(topologyOf(a), topologyOf(b))
 }
 
+/** The fields to store for the scenario's own topology. */
+export function stockPart(place: Place): TopologyPart {
+  const { revision } = place.scenario
+  return revision ? { design: revision.current as Design } : linePart(place, undefined, LATEST_GRAMMAR)
+}
+
 /** The fields to store so that a document of the `stock` scenario runs the topology of `scenario`. */
 export function topologyPart(stock: Place, scenario: Scenario): TopologyPart {
   const design = designOf(scenario)
   if (design === undefined) return linePart(stock, scenario.line, scenario.grammar ?? 1)
-  return isSameJson(design, stock.scenario.design) ? linePart(stock, undefined, LATEST_GRAMMAR) : { design }
+  return isSameJson(design, stock.scenario.design) ? stockPart(stock) : { design }
 }
 
 const releasedForms = new WeakMap<Scenario, Scenario>()
@@ -126,7 +132,9 @@ export function placeOf(
   const grammar = named ?? 1
   const { sim } = place
   const scenario = inGrammar(place, grammar)
-  if (line === undefined) return scenario === place.scenario ? place : { sim, scenario }
+  if (line === undefined && scenario !== place.scenario) return { sim, scenario }
+  if (line === undefined)
+    return scenario.revision ? placeOfDesign(place, scenario.revision.former as Design) : place
   if (line === scenario.line && grammar === (scenario.grammar ?? 1)) return { sim, scenario }
   // Reuse the last result if the line is unchanged, because callers compare scenarios by identity.
   const known = latest?.of === scenario ? latest.place : null

@@ -74,6 +74,19 @@ export function withDesign(statements: string, { adjustNodes, ...fields }: Scena
   }
 }
 
+/** Both designs are parsed on first use. */
+export function revisionOf(formerStatements: string, statements: string): NonNullable<Scenario['revision']> {
+  const [former, current] = [once(() => parseBuiltIn(formerStatements)), once(() => parseBuiltIn(statements))]
+  return {
+    get former() {
+      return former()
+    },
+    get current() {
+      return current()
+    },
+  }
+}
+
 /** Requests fail while a cache is down, instead of going to its origin. */
 export function withoutCacheFallback(nodes: Nodes): Nodes {
   const { checkUs, fall, panic } = CALL_TEMPLATE

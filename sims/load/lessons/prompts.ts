@@ -3,7 +3,7 @@
 
 import { type NarratedMoment, nodesRunning, withFields } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
-import { withDesign } from '../compile/builtIn.ts'
+import { revisionOf, withDesign } from '../compile/builtIn.ts'
 import { ACTION_PROMPTS } from '../grade/prompts/actions.ts'
 import { FLOWS } from '../grade/prompts/flows.ts'
 import type { Prompt } from '../grade/prompts/prompt.ts'
@@ -16,11 +16,12 @@ const SECONDS = 8
 export const designs: readonly Scenario[] = [...ACTION_PROMPTS, ...REQUESTS, ...FLOWS].map(designOf)
 
 function designOf(prompt: Prompt): Scenario {
-  const { design, lineInGrammar1: released, asks = [] } = prompt
+  const { design, formerDesign, lineInGrammar1: released, asks = [] } = prompt
   const successor = ACTION_PROMPTS.find(({ id }) => id === prompt.successor)
   return withDesign(design, {
     ...firstDraft(prompt),
     ...(released !== undefined && { lineInGrammar1: released }),
+    ...(formerDesign !== undefined && { revision: revisionOf(formerDesign, design) }),
     interview: {
       asks,
       ...(successor && { successor: { id: `load/${successor.id}`, title: successor.title } }),

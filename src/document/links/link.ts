@@ -160,7 +160,7 @@ async function readFragment(
     seed: readSeed(query.get('seed'), problems) ?? stock.seed,
     settings: readSettings(place, query.getAll('set'), problems),
     broken: [...stock.broken.filter((rule) => !query.getAll('on').includes(rule)), ...query.getAll('off')],
-    design: payload.own.design,
+    design: payload.own.design ?? (isLatest || isStockLink(query) ? stock.design : undefined),
     startDesign: payload.own.startDesign,
     code: payload.own.code,
     canvas: payload.own.canvas,
@@ -190,6 +190,12 @@ async function readFragment(
     ...(family !== null && { family }),
     ...(isDamaged && { isDamaged }),
   }
+}
+
+/** Whether the link is one of `stockLink`, which names a scenario and no stored run. It opens today's design. */
+function isStockLink(query: URLSearchParams): boolean {
+  const keys = ['dice', 'grammar', 'see', ...(query.get('v') === String(VERSION) ? ['seed', 'v'] : [])]
+  return query.has('grammar') && [...query.keys()].every((key) => keys.includes(key))
 }
 
 const INCOMPLETE = 'this link is incomplete: copy the whole link again'

@@ -7,9 +7,10 @@ import { LATEST_GRAMMAR } from '../../kit/topology/grammar.ts'
 /** The link to a scenario. A null `seed` uses the scenario's default. */
 export function stockLink(scenario: string, seed: string | null = null, dice: DiceVersion = LATEST_DICE) {
   const seeded = seed === null ? '' : `seed=${encodeURIComponent(seed)}&`
-  // Add the grammar version only for the load system, because only its scenarios can differ between grammars
-  // (`Scenario.lineInGrammar1`).
-  return `#/${scenario}?${seeded}dice=${dice}${scenario.startsWith('load/') ? `&grammar=${LATEST_GRAMMAR}` : ''}`
+  const link = `#/${scenario}?${seeded}dice=${dice}`
+  // Only the load system's scenarios can differ between versions (`Scenario.lineInGrammar1` and `Scenario.revision`).
+  // Without `v`, a link with a seed is a stored run of the former design.
+  return scenario.startsWith('load/') ? `${link}&grammar=${LATEST_GRAMMAR}${seeded && '&v=10'}` : link
 }
 
 /** The link that starts one of a scenario's puzzles. */

@@ -257,6 +257,11 @@ export interface Scenario<S extends SystemTypes = AnySystem> extends Unused {
   readonly grammar?: Grammar
   /** The scenario's earlier topology, which links and files without a grammar version still run. */
   readonly lineInGrammar1?: string
+  /**
+   * Set if the scenario's design has changed since a release. A document without a design runs the former one, so a
+   * new document stores the current one.
+   */
+  readonly revision?: { readonly former: object; readonly current: object }
   /** If true, the user can replace `line` with their own design or cluster text. */
   readonly isOwn?: true
   /**

@@ -11,6 +11,8 @@ export interface Prompt extends Partial<Pick<Interview, 'asks'>> {
   readonly successor?: string
   /** The design that this prompt's challenge starts from, as design text without its header. */
   readonly design: string
+  /** The design before the challenge had a real product's size. Stored runs without a design of their own still run it. */
+  readonly formerDesign?: string
   /** The previously released grammar 1 version of the design, kept so that old links still work. */
   readonly lineInGrammar1?: string
 }
