@@ -2,9 +2,10 @@
 
 import { type AccountHooks, pluralize } from '../../src/kit/index.ts'
 import { leaderTitle, listShards } from './model/databases/status.ts'
-import { clusterOf, listLed } from './model/kafka/status.ts'
+import { clusterOf } from './model/kafka/status.ts'
 import { isKafka } from './model/roles.ts'
 import type { LoadSystem } from './system.ts'
+import { countLed } from './view/brokers.ts'
 import { keyEvents } from './view/keyEvents.ts'
 import { status } from './view/status.ts'
 
@@ -15,7 +16,7 @@ export const account: AccountHooks<LoadSystem> = {
     const shard = listShards(nodes).find(({ leader }) => leader?.id === id)
     if (shard !== undefined) return `the ${leaderTitle(shard.plan)}`
     const node = nodes.find((each) => each.id === id)!
-    const led = isKafka(node) ? listLed(clusterOf(node, nodes), id).length : 0
+    const led = isKafka(node) ? countLed(clusterOf(node, nodes), id) : 0
     return led === 0 ? null : `the leader of ${pluralize(led, 'partition')}`
   },
   isCommand: ({ isBroken }) => isBroken === true,

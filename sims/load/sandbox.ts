@@ -1,6 +1,7 @@
 // The sandbox for the load system. The trade-offs are expressed as options in the design, so the sandbox controls work
 // by editing the design.
 
+import { sum } from 'd3-array'
 import {
   type Design,
   findComponent,
@@ -16,6 +17,7 @@ import { compileDesign } from './compile/compile.ts'
 import { isReplicated } from './compile/databases.ts'
 import { optionsInEffect } from './compile/defaults.ts'
 import { latencyAtUs } from './measure/ledger/histogram.ts'
+import { hasSamplesFor } from './measure/sampling.ts'
 import { mark, measureBetween } from './measure/window.ts'
 import { isDatabase } from './model/roles.ts'
 import type { LoadSystem, ProcessName } from './system.ts'
@@ -209,7 +211,9 @@ export const sandbox: Sandbox<LoadSystem> = {
       const counts = countSince('latencies')
       return {
         p50Us: latencyAtUs(counts, 0.5),
-        p99Us: latencyAtUs(counts, 0.99),
+        p99Us: hasSamplesFor(0.99, sum(counts), after.samplePeriods.length > 0)
+          ? latencyAtUs(counts, 0.99)
+          : null,
         writeP50Us: latencyAtUs(countSince('writeLatencies'), 0.5),
       }
     },

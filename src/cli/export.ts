@@ -76,7 +76,8 @@ function recordForExport(document: RunDocument, { until }: ExportOptions): Expor
   world.advanceTo(endUs)
   const interventionOf = createInterventionLookup(interventions, scenario.interventions)
   const narrated = { sim, trace, interventionOf, landmarkOf: () => null }
-  return { document, narrated, history: world.history, interventions, endUs }
+  const samplePeriods = sim.outcome?.(world).samplePeriods
+  return { document, narrated, history: world.history, interventions, endUs, samplePeriods }
 }
 
 /**

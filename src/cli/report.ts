@@ -7,11 +7,18 @@ import type { World } from '../engine/world.ts'
 import { metricText } from '../kit/metrics/metric.ts'
 import { type MeasuredOutcome, measureOutcome } from '../kit/outcome/measure.ts'
 import type { RunOutcome } from '../kit/outcome/outcome.ts'
-import { describeHarm, describeRequests, describeService, detailMetrics } from '../kit/outcome/text.ts'
+import {
+  describeHarm,
+  describeRequests,
+  describeService,
+  detailMetrics,
+  harmTitle,
+} from '../kit/outcome/text.ts'
 import type { Scenario } from '../kit/story/scenario.ts'
 import type { Sim } from '../kit/system/sim.ts'
 import { fill, milliseconds } from '../kit/system/words.ts'
-import { type Account, NO_HARM } from '../lab/explain/account/picture.ts'
+import { describeSampleFactor, formatEstimate } from '../kit/util/estimate.ts'
+import { type Account, NO_HARM, NO_SAMPLED_HARM } from '../lab/explain/account/picture.ts'
 import { formatAccount } from '../lab/explain/account/text.ts'
 import { formatSteps } from './harmSteps.ts'
 import { printLine } from './output.ts'
@@ -19,6 +26,8 @@ import { printLine } from './output.ts'
 export interface Report {
   readonly scenario: string
   readonly seed: string
+  /** As in the outcome. */
+  readonly sample?: number
   readonly events: number
   readonly simulatedUs: number
   readonly fingerprint: string
@@ -44,13 +53,15 @@ export interface Report {
 export function reportOf(sim: Sim, scenario: Scenario, seed: string, world: World): Report {
   const history = { ok: 0, fail: 0, unknown: 0, pending: 0 }
   for (const { outcome } of world.history) history[outcome]++
+  const { outcome } = measureOutcome(sim, world)
   return {
     scenario: scenario.id,
     seed,
+    ...(outcome.sample && { sample: outcome.sample }),
     events: world.rows,
     simulatedUs: world.nowUs,
     fingerprint: world.fingerprint(),
-    outcome: measureOutcome(sim, world).outcome,
+    outcome,
     violations: world.violations.map(({ invariant, row, atUs, params }) => ({
       invariant,
       event: row + 1,
@@ -74,11 +85,16 @@ export async function accountOf(
   { reruns = place.sim.underLoad === undefined }: { readonly reruns?: boolean },
 ): Promise<Account> {
   const { spec, row, nowUs, violations } = world
-  const isQuiet =
-    spec.interventions.length + violations.length === 0 &&
-    measureOutcome(place.sim, world).outcome.harms.length === 0
+  const { harms, sample } = measureOutcome(place.sim, world).outcome
+  const isQuiet = spec.interventions.length + violations.length + harms.length === 0
   // The account needs a second run, with checkpoints.
-  if (isQuiet) return { untilUs: nowUs, summary: NO_HARM, actions: [] }
+  if (isQuiet)
+    return {
+      untilUs: nowUs,
+      ...(sample && { sample }),
+      summary: sample ? NO_SAMPLED_HARM : NO_HARM,
+      actions: [],
+    }
   const { Recording } = await import('../lab/run/recording/recording.ts')
   const { Explainer } = await import('../lab/session/explainer.ts')
   const recording = new Recording(place, document)
@@ -124,6 +140,7 @@ function outcomeLines(measured: MeasuredOutcome): string[] {
   const { outcome } = measured
   const details = detailMetrics(measured).filter(({ amount, isBroken }) => amount !== 0 && !isBroken)
   return [
+    ...describeSample(measured),
     ...outcome.harms.flatMap((harm) => [
       `${describeHarm(harm)} First at event ${harm.event}, ${milliseconds(harm.atMs * 1000)} ms.`,
       ...formatSteps(harm.steps),
@@ -135,16 +152,31 @@ function outcomeLines(measured: MeasuredOutcome): string[] {
   ].filter(Boolean)
 }
 
+function describeSample(measured: MeasuredOutcome): string[] {
+  const { sample, estimates = {} } = measured.outcome
+  if (sample === undefined) return []
+  const absent = Object.keys(estimates).flatMap((kind) =>
+    estimates[kind] === 0 ? harmTitle(measured, kind) : [],
+  )
+  return [
+    `${describeSampleFactor(sample)}. Counts are estimates, unless they are “in the sample”.`,
+    absent.length > 0 ? `${absent.join(', ')}: none in the sample` : '',
+  ]
+}
+
 const FLOW_COUNTS = ['requests', 'confirmed', 'declined', 'failed', 'dropped', 'pending'] as const
 
 /** The name comes last, because arbitrary text has no predictable width. */
-function formatFlowTable({ flows = [] }: RunOutcome): string[] {
+function formatFlowTable({ flows = [], sample }: RunOutcome): string[] {
   if (flows.length === 0) return []
   const formatRow = (cells: readonly (string | number)[], name: string) =>
     `${cells.map((cell) => String(cell).padStart(9)).join(' ')}  ${name.replace(/\p{Cc}+/gu, ' ')}`
   const rows = flows.map((flow) => {
     const latencies = [flow.p50Ms, flow.p99Ms].map((ms) => ms?.toFixed(1) ?? '-')
-    return formatRow([...FLOW_COUNTS.map((key) => flow[key]), ...latencies], flow.name)
+    return formatRow(
+      [...FLOW_COUNTS.map((key) => (sample ? formatEstimate(flow[key]) : flow[key])), ...latencies],
+      flow.name,
+    )
   })
   return [formatRow([...FLOW_COUNTS, 'p50 ms', 'p99 ms'], 'flow'), ...rows]
 }

@@ -146,7 +146,7 @@ test('a large estimate runs as a labeled slice, and the capacity limit is found'
   await field(page, 'Daily active users').fill('100,000,000')
   await button(page, 'Apply this load').click()
   await button(page, /^Resize the design and run a 1:100 slice/).click()
-  await expect(page.locator('.design-slice')).toContainText('1:100 slice')
+  await expect(page.locator('.scale-label')).toContainText('1:100 slice')
 })
 
 test('a replicated database loses writes in the sandbox, which labels a slice', { tag: '@nightly' }, async ({

@@ -5,8 +5,9 @@ import { designOf } from '../../../src/design/support.ts'
 import type { Scenario } from '../../../src/kit/index.ts'
 import { frozenGrammars } from '../grammars.ts'
 import type { Truth } from './observer/observer.ts'
+import { estimateTotal } from './sampling.ts'
 
-export function listComponents(scenario: Scenario, { requests }: Truth): ComponentTotal[] {
+export function listComponents(scenario: Scenario, truth: Truth): ComponentTotal[] {
   const { line = '', grammar, topology } = scenario
   const resolved = grammar === 2 && !scenario.design ? frozenGrammars().resolveText(line) : null
   const written = (resolved?.ok ? resolved.value : designOf(scenario))?.components ?? []
@@ -17,7 +18,8 @@ export function listComponents(scenario: Scenario, { requests }: Truth): Compone
     const kind =
       written.find((each) => each.name === name)?.kind ??
       (process === 'worker' ? 'service' : (process as ComponentTotal['kind']))
-    totals.set(name, { name, kind, requests: (totals.get(name)?.requests ?? 0) + (requests[i] ?? 0) })
+    const own = estimateTotal(truth, ({ requests }) => requests[i])
+    totals.set(name, { name, kind, requests: (totals.get(name)?.requests ?? 0) + own })
   })
   return [...totals.values()]
 }

@@ -1,8 +1,10 @@
 // Outcome findings for replicated databases.
 
+import { sum } from 'd3-array'
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { Detail, OutcomeView } from '../../../src/kit/index.ts'
 import { countUnreplicated, listShards, type Server, type ShardStatus } from '../model/databases/status.ts'
+import { sampleOf, serversBehind } from '../model/sampling/weight.ts'
 import type { LoadSystem } from '../system.ts'
 import type { Truth } from './observer/observer.ts'
 
@@ -17,17 +19,25 @@ export function latestLeader(view: View, shard: ShardStatus): Server | null {
   return (view.nodes[recordOf(view, shard).leader] as Server | undefined) ?? null
 }
 
+/** The number of real shards behind these simulated ones. */
+export function countShards(shards: readonly ShardStatus[]): number {
+  return sum(shards, ({ members }) => serversBehind(members[0]!, null))
+}
+
 export function unreplicatedIn(view: View, shards: readonly ShardStatus[]): number {
   return shards.reduce((sum, shard) => {
     const source = latestLeader(view, shard)
-    return sum + (source === null ? 0 : countUnreplicated(shard, source))
+    return sum + (source === null ? 0 : countUnreplicated(shard, source) * sampleOf(source))
   }, 0)
 }
 
 export function databaseDetails(view: View): readonly Detail[] {
   const led = listShards(view.nodes).filter(({ plan }) => plan.protocol !== 'quorum')
   const isAsync = led.some(({ plan }) => plan.settings.acks === 'none')
-  const failovers = led.reduce((sum, shard) => sum + recordOf(view, shard).failovers, 0)
+  const failovers = led.reduce(
+    (sum, shard) => sum + recordOf(view, shard).failovers * countShards([shard]),
+    0,
+  )
   return [
     { id: 'failovers', title: 'failovers', value: led.length > 0 ? failovers : null },
     {
@@ -54,9 +64,12 @@ function findHottestShare({ nodes, truth }: View): number | null {
     databases.set(box, loads.set(home, (loads.get(home) ?? 0) + truth.requests[i]!))
   })
   const shares = [...databases.values()].flatMap((shards) => {
-    const loads = [...shards.values()]
-    const total = loads.reduce((sum, load) => sum + load, 0)
-    return loads.length > 1 && total > 0 ? [{ share: Math.max(...loads) / total, shards: loads.length }] : []
+    const total = sum(shards.values())
+    const sizeOf = (home: number) => serversBehind(nodes[home]!, null)
+    const hottest = Math.max(...[...shards].map(([home, load]) => load / sizeOf(home)))
+    return shards.size > 1 && total > 0
+      ? [{ share: hottest / total, shards: sum(shards.keys(), sizeOf) }]
+      : []
   })
   return shares.sort((a, b) => b.share * b.shards - a.share * a.shards)[0]?.share ?? null
 }

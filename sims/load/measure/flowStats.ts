@@ -1,5 +1,6 @@
 // The recent rate, errors and latency of each flow. Their gauges come first in a row of gauges.
 
+import { sum } from 'd3-array'
 import { boxPlan, usersPlan } from '../../../src/design/plan.ts'
 import type { FlowPicture } from '../../../src/kit/pictures/flowPicture.ts'
 import { countDrops, hasAsyncCall } from '../model/calls/asyncCalls.ts'
@@ -7,6 +8,7 @@ import { noLatencies, percentileUs } from '../model/structures/latency.ts'
 import { listFlows } from '../model/users/flows.ts'
 import type { NodeView } from '../system.ts'
 import { INVARIANTS } from './invariants/index.ts'
+import { hasSamplesFor, MIN_SAMPLES, sampleOfRun } from './sampling.ts'
 
 interface Samples {
   readonly before: readonly number[]
@@ -40,10 +42,7 @@ function listSegments(nodes: readonly NodeView[]): Segment[] {
   return listOwners(nodes).map(({ flow, node, isSender }) => {
     // The first server of a component counts for those that have joined it.
     const isFirstOf = ({ plan }: NodeView) => nodes.find((each) => each.plan.box === plan.box) === node
-    const dropped = [node, ...joined.filter(isFirstOf)].reduce(
-      (sum, each) => sum + (countDrops(each)[flow] ?? 0),
-      0,
-    )
+    const dropped = sum([node, ...joined.filter(isFirstOf)], (each) => countDrops(each)[flow])
     if (!isSender || node.process !== 'users') return { flow, totals: [dropped] }
     const { sent = 0, failed = 0, latencies = noLatencies() } = node.memory?.flows[flow] ?? {}
     return { flow, totals: [dropped, sent, failed, ...latencies] }
@@ -55,23 +54,29 @@ export function flowGauges(nodes: readonly NodeView[]): number[] {
 }
 
 export function countFlowGauges(nodes: readonly Planned[]): number {
-  return listOwners(nodes).reduce((sum, { isSender }) => sum + (isSender ? USERS_SEGMENT_SIZE : 1), 0)
+  return sum(listOwners(nodes), ({ isSender }) => (isSender ? USERS_SEGMENT_SIZE : 1))
 }
 
 export function describeFlows(nodes: readonly NodeView[], samples: Samples): Pick<FlowPicture, 'flows'> {
   const increases = sumIncreases(listSegments(nodes), samples)
+  const sample = sampleOfRun(nodes)
   const flows = listFlows(nodes).map(({ name, action }, flow) => {
     const [dropped = 0, sent = 0, failed = 0, ...latencies] = increases[flow]!
+    const succeeded = sum(latencies)
+    const isSparse = sample > 1 && Math.max(sent, succeeded + failed) < MIN_SAMPLES
+    const at = (quantile: number) =>
+      hasSamplesFor(quantile, succeeded, sample > 1) ? percentileUs(latencies, quantile) : null
     return {
       name,
       ...(action && {
         invariants: Object.entries(INVARIANTS).flatMap(([id, each]) => (each.action === action ? id : [])),
       }),
-      perS: sent / samples.seconds,
-      errorRate: failed === 0 ? 0 : failed / latencies.reduce((a, b) => a + b, failed),
-      droppedPerS: dropped / samples.seconds,
-      p50Us: percentileUs(latencies, 0.5),
-      p99Us: percentileUs(latencies, 0.99),
+      perS: (sent * sample) / samples.seconds,
+      errorRate: failed === 0 ? 0 : failed / (succeeded + failed),
+      droppedPerS: (dropped * sample) / samples.seconds,
+      p50Us: at(0.5),
+      p99Us: at(0.99),
+      ...(isSparse && { isSparse }),
     }
   })
   return flows.length === 0 ? {} : { flows }
@@ -81,12 +86,12 @@ function sumIncreases(segments: readonly Segment[], { before }: Samples): number
   const sums: number[][] = []
   let at = 0
   for (const { flow, totals } of segments) {
-    const sum = sums[flow] ?? []
+    const own = sums[flow] ?? []
     // A crash resets a node's totals.
     const wasReset = totals.some((total, i) => total < before[at + i]!)
     for (const [i, total] of totals.entries())
-      sum[i] = (sum[i] ?? 0) + total - (wasReset ? 0 : (before[at + i] ?? 0))
-    sums[flow] = sum
+      own[i] = (own[i] ?? 0) + total - (wasReset ? 0 : (before[at + i] ?? 0))
+    sums[flow] = own
     at += totals.length
   }
   return sums

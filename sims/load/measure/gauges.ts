@@ -1,27 +1,27 @@
 // Encodes the gauges of all nodes as one row of numbers per sample. Running totals only grow, so subtracting two rows
-// gives the activity between the two samples. A crash resets a node's totals.
+// gives the activity between the two samples. A crash resets a node's totals. In a sampled run, the totals count sampled
+// requests, and the row has the factor that was in effect.
 
 import { sum } from 'd3-array'
 import { boxPlan, scalerPlan } from '../../../src/design/plan.ts'
 import type { CacheMemory } from '../model/caching/cache.ts'
 import { clusterOf } from '../model/kafka/status.ts'
 import { isServer } from '../model/roles.ts'
-import { serversBehind } from '../model/sampling/weight.ts'
+import { sampleOf, serversBehind } from '../model/sampling/weight.ts'
 import { queuedRequestCount, type ServiceMemory } from '../model/servers/service.ts'
 import { busyUsAt } from '../model/servers/work.ts'
 import { noLatencies } from '../model/structures/latency.ts'
-import type { UsersMemory } from '../model/users/users.ts'
 import type { NodeView } from '../system.ts'
 import { groupLagsOf } from './backlog/lag.ts'
 import { countFlowGauges, flowGauges } from './flowStats.ts'
 
 const LATENCY_BUCKETS = noLatencies().length
-const USERS = { wanted: 0, inTime: 1, failed: 2, latencies: 3 } as const
+const USERS = { wanted: 0, inTime: 1, failed: 2, sample: 3, latencies: 4 } as const
 const BOX = { came: 0, served: 1, busyUs: 2, waiting: 3 } as const
 /** The offsets of the cache-specific gauges, which come after the gauges common to all servers. */
 const CACHE = { hits: 4, misses: 5, outdatedFills: 6 } as const
 const WIRE = { asked: 0, again: 1, bad: 2 } as const
-const SIZES = { users: 3 + LATENCY_BUCKETS, box: 4, cache: 3, wire: 3, scaler: 2 } as const
+const SIZES = { users: 4 + LATENCY_BUCKETS, box: 4, cache: 3, wire: 3, scaler: 2 } as const
 
 type Planned = Pick<NodeView, 'id' | 'plan'> & { readonly process: string }
 
@@ -61,7 +61,7 @@ export function gauges(nodes: readonly NodeView[], nowUs: number): readonly numb
 }
 
 function addNode(row: number[], node: NodeView, nodes: readonly NodeView[], nowUs: number): void {
-  if (node.process === 'users') addUsers(row, node.memory)
+  if (node.process === 'users') addUsers(row, node)
   else if (node.process === 'queue') addQueue(row, node)
   else if (node.process === 'log' || node.process === 'controller') addLog(row, node, nodes)
   // The controller's gauges cover its whole cluster.
@@ -71,9 +71,9 @@ function addNode(row: number[], node: NodeView, nodes: readonly NodeView[], nowU
   if (node.process === 'cache') addCache(row, node.memory)
 }
 
-function addUsers(row: number[], memory: UsersMemory | null): void {
-  if (memory === null) addZeros(row, SIZES.users)
-  else row.push(memory.wanted, memory.inTime, memory.failed, ...memory.latencies)
+function addUsers(row: number[], node: NodeView<'users'>): void {
+  const { wanted = 0, inTime = 0, failed = 0, latencies = noLatencies() } = node.memory ?? {}
+  row.push(wanted, inTime, failed, sampleOf(node), ...latencies)
 }
 
 function addBox(row: number[], memory: ServiceMemory | null, nowUs: number): void {
@@ -187,6 +187,7 @@ export function usersBetween(before: Row, now: Row, at: number) {
     inTime: increaseOf(before, now, at + USERS.inTime),
     failed: increaseOf(before, now, at + USERS.failed),
     latencies,
+    sample: now[at + USERS.sample] ?? 1,
   }
 }
 

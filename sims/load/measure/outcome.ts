@@ -1,5 +1,6 @@
 // Computes the outcome for a design's users over the whole run, from the observer's ledger.
 
+import { sum } from 'd3-array'
 import { usersPlan } from '../../../src/design/plan.ts'
 import {
   type Detail,
@@ -12,7 +13,8 @@ import {
 import { explainDeclines } from '../model/actions/declines.ts'
 import { countUndelivered, hasAsyncCall } from '../model/calls/asyncCalls.ts'
 import { isDatabase, isQueue, isReplicated, isServer, isWriteBack } from '../model/roles.ts'
-import { lengthOf } from '../model/structures/fifo.ts'
+import { serversBehind } from '../model/sampling/weight.ts'
+import { queuedRequestCount } from '../model/servers/service.ts'
 import type { LoadSystem, NodeView } from '../system.ts'
 import { backlog, OLD_JOB_TEXT } from './backlog/findings.ts'
 import { databaseDetails } from './databaseFindings.ts'
@@ -23,6 +25,8 @@ import { auditLedger, findLosses } from './ledger/partitions.ts'
 import { recoveryDetails } from './ledger/restores.ts'
 import { summarizeFlows, summarizeTraffic } from './ledger/traffic.ts'
 import type { Truth } from './observer/observer.ts'
+import { toRealFlow, toRealTraffic } from './realTraffic.ts'
+import { addEstimate, sampleOfRun, toRealIncidents } from './sampling.ts'
 
 type View = OutcomeView<Truth, LoadSystem>
 
@@ -33,27 +37,36 @@ export function outcome(view: View): Findings {
   const { open, duplicates } = audited
   const jobs = classifyJobs(open, nodes)
   const losses = findLosses(audited, nodes, jobs)
-  const traffic = summarizeTraffic(truth.ledger.tally, nowUs)
+  const { tally } = truth.ledger
+  const traffic = toRealTraffic(summarizeTraffic(tally, nowUs), truth)
+  const flows = summarizeFlows(tally, traffic, nowUs).map((flow, i) => toRealFlow(flow, i, truth))
+  const sample = sampleOfRun(nodes)
   return {
     traffic,
-    ...(truth.ledger.tally.flows.length > 0 && { flows: summarizeFlows(truth.ledger.tally, traffic, nowUs) }),
-    ...(traffic.declined > 0 && { declineReason: explainDeclines(truth.ledger.tally.flows, nodes) }),
+    ...(truth.samplePeriods.length > 0 && { samplePeriods: truth.samplePeriods }),
+    ...(flows.length > 0 && { flows }),
+    ...(traffic.declined > 0 && { declineReason: explainDeclines(tally.flows, nodes) }),
     ...(measuresWrites(view) && {
-      lostWrites: losses.incidents,
-      duplicateWrites: duplicates,
+      lostWrites: addEstimate(losses.incidents, truth),
+      duplicateWrites: addEstimate(duplicates, truth),
     }),
-    ...((staleReads.count > 0 || measuresReads(view)) && { staleReads: { ...staleReads } }),
+    ...((staleReads.count > 0 || measuresReads(view)) && {
+      staleReads: addEstimate({ ...staleReads }, truth),
+    }),
     details: [
-      ...checkInvariants(truth.ledger.history, nodes, nowUs),
+      ...checkInvariants(truth.ledger.history, nodes, nowUs).map((each) => ({
+        ...each,
+        harm: addEstimate(each.harm!, truth),
+      })),
       ...backlog(view, audited, jobs),
       deadLetters(view),
-      ...unavailableWrites(losses.unavailable),
-      dirtyWrites(nodes, open),
+      ...unavailableWrites(toRealIncidents(losses.unavailable, truth)),
+      dirtyWrites(nodes, open, sample),
       queuedRequests(nodes),
       ...databaseDetails(view),
       ...recoveryDetails(view),
       ...droppedCalls(view),
-      ...appliedFailures(audited.appliedFailures),
+      ...appliedFailures(audited.appliedFailures * sample),
       ...undeliveredChanges(view),
       p99OverGoal(view, traffic.p99Us),
     ],
@@ -84,7 +97,7 @@ function measuresReads({ nodes, truth }: View): boolean {
 }
 
 function deadLetters({ nodes, truth }: View): Detail {
-  const incidents = truth.ledger.deadLetters
+  const incidents = addEstimate(truth.ledger.deadLetters, truth)
   return {
     id: 'deadLetters',
     title: 'dead letters',
@@ -97,7 +110,7 @@ function deadLetters({ nodes, truth }: View): Detail {
   }
 }
 
-function dirtyWrites(nodes: readonly NodeView[], audits: readonly Audit[]): Detail {
+function dirtyWrites(nodes: readonly NodeView[], audits: readonly Audit[], sample: number): Detail {
   const atRisk = dirtyCopies(audits).filter(
     ({ write, isPassedOn }) => write.acknowledged !== null && !isPassedOn,
   )
@@ -105,14 +118,21 @@ function dirtyWrites(nodes: readonly NodeView[], audits: readonly Audit[]): Deta
   return {
     id: 'dirtyWrites',
     title: 'acknowledged writes not yet flushed',
-    value: size > 0 || nodes.some(isWriteBack) ? size : null,
+    value: size > 0 || nodes.some(isWriteBack) ? size * sample : null,
   }
 }
 
 function droppedCalls({ nodes, truth }: View): Detail[] {
   if (!nodes.some((node) => hasAsyncCall(node, 'forget'))) return []
   const describe = (n: number) => `${pluralize(n, 'asynchronous call')} dropped`
-  return [harmfulDetail('droppedCalls', 'asynchronous calls dropped', truth.ledger.tally.drops, describe)]
+  return [
+    harmfulDetail(
+      'droppedCalls',
+      'asynchronous calls dropped',
+      toRealIncidents(truth.ledger.tally.drops, truth),
+      describe,
+    ),
+  ]
 }
 
 function unavailableWrites(incidents: Incidents): Detail[] {
@@ -131,9 +151,9 @@ function appliedFailures(value: number): Detail[] {
 function undeliveredChanges({ nodes, truth }: View): Detail[] {
   if (!nodes.some((node) => hasAsyncCall(node, 'changes'))) return []
   const counts = nodes.flatMap((node) => countUndelivered(node) ?? [])
-  const value = counts.length === 0 ? null : counts.reduce((a, b) => a + b, 0)
+  const value = counts.length === 0 ? null : sum(counts) * sampleOfRun(nodes)
   const harm = {
-    ...truth.ledger.lateChanges.incidents,
+    ...toRealIncidents(truth.ledger.lateChanges.incidents, truth),
     title: `changes that waited over ${OLD_JOB_TEXT}`,
     describe: (n: number) => `${pluralize(n, 'captured change')} undelivered for more than ${OLD_JOB_TEXT}`,
   }
@@ -143,11 +163,13 @@ function undeliveredChanges({ nodes, truth }: View): Detail[] {
 function queuedRequests(nodes: readonly NodeView[]): Detail {
   const lengths = nodes
     .filter(isServer)
-    .map(({ memory }) => (memory === null ? 0 : lengthOf(memory.queue) - memory.checks))
+    .map((node) =>
+      node.memory === null ? 0 : queuedRequestCount(node.memory) * serversBehind(node, node.memory),
+    )
   return {
     id: 'queuedRequests',
     title: 'requests queued at servers',
-    value: lengths.reduce((a, b) => a + b, 0),
+    value: Math.round(sum(lengths)),
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import { printQuantity } from '../../../src/design/text/values.ts'
-import { counterPart, decodeValue, type Json, type NodePart, pluralize } from '../../../src/kit/index.ts'
+import { counterPart, decodeValue, type Json, type NodePart } from '../../../src/kit/index.ts'
 import type { BackupPicture, BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { agentOn } from '../measure/ledger/disasters.ts'
@@ -13,7 +13,9 @@ import { type Backup, isRunning, type Restore } from '../model/backups/storage.t
 import { positionOf } from '../model/backups/table.ts'
 import { PROTOCOLS } from '../model/databases/protocols.ts'
 import { isReplicated } from '../model/roles.ts'
+import { sampleOf } from '../model/sampling/weight.ts'
 import type { NodeView, PictureNode, PictureView } from '../system.ts'
+import { describeLost, perServer, pluralizeReal } from './realCounts.ts'
 
 type Storage = PictureNode<'backup'>
 
@@ -34,7 +36,7 @@ export function describeTable(node: NodeView): Pick<BoxPicture, 'table'> {
   const { status } = table.marker
   return {
     table: {
-      rows: pluralize(table.rowCount, 'row'),
+      rows: pluralizeReal(node, perServer(node, table.rowCount), 'row'),
       warning: status === 'online' ? null : OFFLINE_LABELS[status],
       ...(status === 'online' && hasLoggedDrop(node) && { statement: 'DROP TABLE' }),
     },
@@ -49,17 +51,20 @@ function hasLoggedDrop(node: NodeView): boolean {
 
 export function drawRows(node: NodeView): NodePart[] {
   const table = agentOn(node)?.table
-  return table || boxPlan(node).backupStorage ? [counterPart('rows', table?.rowCount)] : []
+  return table || boxPlan(node).backupStorage
+    ? [counterPart('rows', table && Math.round(perServer(node, table.rowCount)))]
+    : []
 }
 
 export function labelMarker(value: Json): string {
   return decodeValue(value) === MARKER_VALUES.dropped ? 'drop' : 'load'
 }
 
-function summarize({ disk }: Storage) {
-  const backups = Object.values(disk.backups)
+function summarize(node: Storage) {
+  const backups = Object.values(node.disk.backups)
   if (backups.length === 0) return null
-  const sum = (count: (backup: Backup) => number) => backups.reduce((total, each) => total + count(each), 0)
+  const sum = (count: (backup: Backup) => number) =>
+    sampleOf(node) * backups.reduce((total, each) => total + count(each), 0)
   return {
     rows: sum(({ rowCount }) => rowCount),
     archived: sum(({ writes }) => writes.length),
@@ -82,10 +87,12 @@ export function drawStorage(node: Storage): NodePart[] {
 export function describeStorage(view: PictureView, node: Storage): Pick<BoxPicture, 'backup' | 'lines'> {
   const { sources, archiveIntervalUs, snapshotIntervalUs } = storagePlan(node)
   const stored = summarize(node)
-  const log = stored ? `${pluralize(stored.archived, 'write')}, to ${formatSpan(stored.asOfUs)}` : 'none yet'
+  const log = stored
+    ? `${pluralizeReal(node, stored.archived, 'write')}, to ${formatSpan(stored.asOfUs)}`
+    : 'none yet'
   const backup = {
     source: sources[0]![0]!,
-    snapshot: `Snapshot: ${stored ? `${pluralize(stored.rows, 'row')} at ${formatSpan(stored.snapshotUs)}` : 'none yet'}`,
+    snapshot: `Snapshot: ${stored ? `${pluralizeReal(node, stored.rows, 'row')} at ${formatSpan(stored.snapshotUs)}` : 'none yet'}`,
     archive: `Log: ${archiveIntervalUs > 0 ? log : 'not archived'}`,
     restore: describeRestore(view, node),
   }
@@ -106,7 +113,7 @@ function describeRestore(view: PictureView, node: Storage): BackupPicture['resto
   const recovery = measureRecovery(view, database)
   if (recovery === null) return null
   const cost = `RPO ${formatSpan(recovery.rpoUs)}, RTO ${formatSpan(recovery.rtoUs)}`
-  return { progress: 1, lines: [cost, `${pluralize(countLostWrites(view, database), 'write')} lost`] }
+  return { progress: 1, lines: [cost, describeLost(node, countLostWrites(view, database), 'write')] }
 }
 
 function describeProgress({ phase, loadingSinceUs, loadUs, replayUs }: Restore, node: Storage) {

@@ -5,9 +5,11 @@ import type { FlowDatabase, ReplicaPicture } from '../../../src/kit/pictures/flo
 import { groupLagsOf } from '../measure/backlog/lag.ts'
 import { listStalledPartitions } from '../measure/backlog/stalls.ts'
 import { auditLedger, findLosses } from '../measure/ledger/partitions.ts'
+import { countPartitions } from '../measure/sampling.ts'
 import { kafka } from '../model/kafka/kafka.ts'
 import { type Cluster, clusterOf, listClusters, listLed } from '../model/kafka/status.ts'
 import type { NodeView, PictureView } from '../system.ts'
+import { describeLost, formatPerServer } from './realCounts.ts'
 
 const TABLE_LINES = 4
 
@@ -19,26 +21,40 @@ export function describeClusters(view: PictureView): FlowDatabase[] {
     return {
       box,
       mode: `acks=${plan.acks}`,
-      summary: `lag ${lag}`,
+      summary: `lag ${formatPerServer(controller, lag)}`,
       shards: [[...cluster.brokers.map((broker) => describeBroker(cluster, broker)), manager]],
       warning: findWarning(view, cluster),
     }
   })
 }
 
+export function countLed(cluster: Cluster, broker: string): number {
+  return countReal(cluster, listLed(cluster, broker))
+}
+
+/** The real partitions behind these, which may be a broker's own copies of their states. */
+function countReal({ controller, states }: Cluster, some: readonly kafka.PartitionState[]): number {
+  const names = states.map(({ partition }) => partition)
+  return countPartitions(
+    controller,
+    some.map(({ partition }) => names.indexOf(partition)),
+  )
+}
+
 function describeBroker(cluster: Cluster, { id }: NodeView): ReplicaPicture {
-  const led = listLed(cluster, id).length
+  const led = countLed(cluster, id)
   const isOut = cluster.states.some(
     (state) => state.replicas.includes(id) && !kafka.isrOf(state).includes(id),
   )
-  const duty = led === 0 && isOut ? 'not in ISR' : `leads ${led} of ${cluster.plan.partitions}`
+  const duty = led === 0 && isOut ? 'not in ISR' : `leads ${led} of ${countReal(cluster, cluster.states)}`
   return { node: id, role: 'broker', kind: 'follower', lag: null, duty }
 }
 
-function findWarning(view: PictureView, { plan, brokers, states, controller }: Cluster): string | null {
+function findWarning(view: PictureView, cluster: Cluster): string | null {
+  const { plan, brokers, states, controller } = cluster
   const { nodes, truth } = view
   const describe = (text: string, applies: (state: kafka.PartitionState) => boolean) => {
-    const count = states.filter(applies).length
+    const count = countReal(cluster, states.filter(applies))
     return count === 0 ? null : `${pluralize(count, 'partition')} ${text}`
   }
   const outage =
@@ -47,8 +63,8 @@ function findWarning(view: PictureView, { plan, brokers, states, controller }: C
   if (outage !== null) return outage
   const { byNode } = findLosses(auditLedger(truth.ledger.entries, nodes), nodes)
   const lost = nodes.reduce((sum, { id }, i) => sum + (plan.brokers.includes(id) ? byNode[i]! : 0), 0)
-  if (lost > 0) return `${pluralize(lost, 'acknowledged write')} lost`
-  const stalled = listStalledPartitions(view, controller).size
+  if (lost > 0) return describeLost(controller, lost)
+  const stalled = countPartitions(controller, listStalledPartitions(view, controller))
   if (stalled > 0) return `${pluralize(stalled, 'partition')} stalled`
   return describe('under-replicated', ({ isr, replicas }) => isr.length < replicas.length)
 }
@@ -60,7 +76,10 @@ export function drawKafkaCard(
 ): Pick<DrawnNode, 'headline' | 'parts'> {
   const cluster = clusterOf(node, nodes)
   if (node.process === 'controller') {
-    const lags = groupLagsOf(node, nodes).map(({ box, all }) => ({ key: box, text: String(all) }))
+    const lags = groupLagsOf(node, nodes).map(({ box, all }) => ({
+      key: box,
+      text: formatPerServer(node, all),
+    }))
     return {
       parts: [
         drawPartitions(cluster, cluster.states, node.disk.elrs),
@@ -71,7 +90,7 @@ export function drawKafkaCard(
   const states = Object.values(node.memory?.protocol.replicas ?? {}).map(({ state }) => state)
   const led = states.filter(({ leader }) => leader === node.id)
   return {
-    headline: counterPart('leads', node.memory && led.length),
+    headline: counterPart('leads', node.memory && countReal(cluster, led)),
     parts: [drawPartitions(cluster, [...new Set([...led, ...states])])],
   }
 }

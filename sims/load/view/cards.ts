@@ -1,5 +1,6 @@
 // Draws the expanded card for a selected server. It reads only a bounded part of the state, so its cost is constant.
 
+import { range } from 'd3-array'
 import { boxPlan, queuePlan, usersPlan, workerPlan } from '../../../src/design/plan.ts'
 import { tableOf } from '../../../src/design/rowKeys.ts'
 import {
@@ -12,6 +13,8 @@ import {
   queuePart,
   tablePart,
 } from '../../../src/kit/index.ts'
+import { type BoxPicture, describeWeight } from '../../../src/kit/pictures/flowPicture.ts'
+import { countPartitions } from '../measure/sampling.ts'
 import { TABLE_KEY } from '../model/backups/replicated.ts'
 import { countOf } from '../model/caching/lru.ts'
 import { PROTOCOLS } from '../model/databases/protocols.ts'
@@ -25,6 +28,8 @@ import { drawRows, drawStorage, labelMarker } from './backups.ts'
 import { drawKafkaCard } from './brokers.ts'
 import { formatVersion, type ShownEntry, versionOn } from './cacheEntries.ts'
 import { listLatestRows } from './latestRows.ts'
+import { countOpenCalls } from './occupancy.ts'
+import { formatPerServer, formatReal, isSampled } from './realCounts.ts'
 
 type Card = Pick<DrawnNode, 'headline' | 'parts'>
 
@@ -40,7 +45,9 @@ export function drawCard(node: PictureNode, view: View, cached: readonly ShownEn
     case 'queue':
       return drawQueue(node)
     case 'log':
-      return { headline: counterPart('records', node.disk.jobs.length), parts: [drawPartitions(node)] }
+      return isSampled(node)
+        ? { parts: [counterPart('partitions', countPartitions(node, range(queuePlan(node).partitions)))] }
+        : { headline: counterPart('records', node.disk.jobs.length), parts: [drawPartitions(node)] }
     case 'broker':
     case 'controller':
       return drawKafkaCard(node, view.nodes)
@@ -84,13 +91,32 @@ export function drawCard(node: PictureNode, view: View, cached: readonly ShownEn
   }
 }
 
-function drawUsers({ memory }: PictureNode<'users'>): Card {
+export function drawWeight(box: BoxPicture): NodePart[] {
+  const text = describeWeight(box)
+  return text === null ? [] : [counterPart('stands for', text)]
+}
+
+/** A count of what the node holds now. */
+function drawLevel(node: PictureNode, title: string, counted: number | null | undefined): NodePart {
+  return counterPart(
+    title,
+    typeof counted === 'number' && isSampled(node) ? formatPerServer(node, counted) : counted,
+  )
+}
+
+/** A running total or a log position. A sampled run omits it, because it may span several sample factors. */
+function drawTotal(node: PictureNode, title: string, counted: number | null | undefined): NodePart[] {
+  return isSampled(node) ? [] : [counterPart(title, counted)]
+}
+
+function drawUsers(node: PictureNode<'users'>): Card {
+  const { memory } = node
   return {
     parts: [
-      counterPart('sent', memory?.wanted),
-      counterPart('waiting', memory && memory.wanted - memory.inTime - memory.failed),
-      counterPart('succeeded', memory?.inTime),
-      counterPart('failed', memory?.failed),
+      ...drawTotal(node, 'sent', memory?.wanted),
+      drawLevel(node, 'waiting', memory && memory.wanted - memory.inTime - memory.failed),
+      ...drawTotal(node, 'succeeded', memory?.inTime),
+      ...drawTotal(node, 'failed', memory?.failed),
     ],
   }
 }
@@ -100,7 +126,7 @@ function drawWork(node: PictureNode<ServerName>): NodePart[] {
   const { workers } = boxPlan(node)
   if (workers === 0) return []
   return [
-    counterPart('busy workers', memory && `${memory.workers.busy}/${workers}`),
+    counterPart('busy workers', memory && `${Math.round(memory.workers.busy)}/${workers}`),
     counterPart('queued', memory && queuedRequestCount(memory)),
   ]
 }
@@ -108,11 +134,14 @@ function drawWork(node: PictureNode<ServerName>): NodePart[] {
 function drawService(node: PictureNode<'service' | 'worker'>): Card {
   const { calls, election } = boxPlan(node)
   const callees = Object.keys(calls).length
-  const open = (node.memory?.calls ?? []).map(({ box, active }) => ({ key: box, text: String(active) }))
+  const open = (node.memory?.calls ?? []).map((call) => ({
+    key: call.box,
+    text: formatReal(node, countOpenCalls(node, call)),
+  }))
   return {
     ...(election && { headline: counterPart('term', node.memory?.lease?.term || null) }),
     parts: [
-      ...(node.process === 'worker' ? drawOffsets(node) : []),
+      ...(node.process === 'worker' && !isSampled(node) ? drawOffsets(node) : []),
       ...drawWork(node),
       ...(callees > 0 ? [tablePart('open calls', Math.min(TABLE_LINES, callees), open)] : []),
     ],
@@ -134,11 +163,13 @@ function drawTargets(node: PictureNode<'balancer'>): NodePart {
   )
 }
 
-function drawEntries({ memory }: PictureNode<'cache'>, cached: readonly ShownEntry[]): NodePart {
+/** An entry of a sampled run can stand for many keys, so their number is not shown. */
+function drawEntries(node: PictureNode<'cache'>, cached: readonly ShownEntry[]): NodePart {
+  const { memory } = node
   const rows = cached.map(({ key, value }) => ({ key, ...value }))
   return {
     ...tablePart('entries', TABLE_LINES, rows),
-    total: memory === null ? 0 : countOf(memory.entries.order),
+    ...(!isSampled(node) && { total: memory === null ? 0 : countOf(memory.entries.order) }),
   }
 }
 
@@ -189,8 +220,8 @@ function drawReplica(node: PictureNode<'replica' | 'raftNode'>, view: View): Car
     parts: [
       end,
       ...drawLatestRows(node, view),
-      counterPart('log end', entries.length),
-      counterPart('applied', applied),
+      ...drawTotal(node, 'log end', entries.length),
+      ...drawTotal(node, 'applied', applied),
       ...drawRows(node),
       ...drawWork(node),
     ],
@@ -213,13 +244,14 @@ function drawManager({ disk }: PictureNode<'failoverManager'>): Card {
   }
 }
 
-function drawQueue({ disk, memory }: PictureNode<'queue'>): Card {
+function drawQueue(node: PictureNode<'queue'>): Card {
+  const { disk, memory } = node
   return {
     parts: [
-      counterPart('waiting', memory?.cells.waiting),
-      counterPart('in flight', memory?.cells.inFlight),
-      counterPart('done', disk.done.length),
-      counterPart('dead letters', disk.dead.length),
+      drawLevel(node, 'waiting', memory?.cells.waiting),
+      drawLevel(node, 'in flight', memory?.cells.inFlight),
+      ...drawTotal(node, 'done', disk.done.length),
+      drawLevel(node, 'dead letters', disk.dead.length),
     ],
   }
 }

@@ -1,12 +1,23 @@
 // Charts of goodput, errors, latency, queue length and retries over the course of the run.
 
+import { sum } from 'd3-array'
 import { milliseconds } from '../../../src/kit/index.ts'
 import type { RecoveryGoal, Samples, TimeChart, TimeLine } from '../../../src/kit/metrics/timeCharts.ts'
 import { samplesPerPoint } from '../../../src/kit/metrics/timeCharts.ts'
 import type { Vitals } from '../../../src/kit/pictures/requestPicture.ts'
 import { S } from '../../../src/kit/util/time.ts'
-import { boxBetween, cacheBetween, gaugeOffsetsOf, usersBetween, wireBetween } from '../measure/gauges.ts'
+import {
+  boxBetween,
+  cacheBetween,
+  type GaugeOffsets,
+  gaugeOffsetsOf,
+  usersBetween,
+  wireBetween,
+} from '../measure/gauges.ts'
 import { findOutageSince } from '../measure/ledger/traffic.ts'
+import { hasSamplesFor } from '../measure/sampling.ts'
+import { isServer } from '../model/roles.ts'
+import { serversBehind } from '../model/sampling/weight.ts'
 import { percentileUs } from '../model/structures/latency.ts'
 import type { LoadSettings } from '../settings.ts'
 import type { NodeView, PictureView } from '../system.ts'
@@ -19,7 +30,7 @@ export function comeback(settings: LoadSettings): RecoveryGoal {
   return { invariant: 'comesBack', withinUs: settings.recoveryUs }
 }
 
-/** A chart point, which summarizes the preceding second. */
+/** A chart point, which summarizes the preceding second in real numbers. */
 interface Point {
   readonly wanted: number
   readonly inTime: number
@@ -146,34 +157,39 @@ function pointsOf(samples: Samples, nodes: readonly NodeView[]): readonly Point[
   const points: Point[] = []
   for (let i = step; i < rows.length; i += step) {
     const from = Math.max(0, i - window)
-    points.push(pointOf(rows[from]!, rows[i]!, ((i - from) * everyUs) / S, places))
+    points.push(pointOf(rows[from]!, rows[i]!, ((i - from) * everyUs) / S, places, nodes))
   }
   return points
 }
 
-function pointOf(
+export function pointOf(
   before: readonly number[],
   now: readonly number[],
   seconds: number,
-  { users, boxes, caches, scalers: [scaler], wires }: ReturnType<typeof gaugeOffsetsOf>,
+  { users, boxes, caches, scalers: [scaler], wires }: GaugeOffsets,
+  nodes: readonly NodeView[],
 ): Point {
   const all = users.map(({ at }) => usersBetween(before, now, at))
-  const sum = (of: (one: (typeof all)[number]) => number) =>
-    all.reduce((total, one) => total + of(one), 0) / seconds
+  const sample = all[0]?.sample ?? 1
+  const perS = (field: 'wanted' | 'inTime' | 'failed') => (sample * sum(all, (one) => one[field])) / seconds
   const latencies =
     all[0]?.latencies.map((_, i) => all.reduce((total, one) => total + one.latencies[i]!, 0)) ?? []
+  const latencyAt = (quantile: number) =>
+    hasSamplesFor(quantile, sum(latencies), sample > 1) ? percentileUs(latencies, quantile) : null
+  // A server's gauge is already its real queue, whereas a job queue or a log holds sampled jobs.
+  const weightOf = (node: NodeView) => (isServer(node) ? 1 : sample / serversBehind(node, null))
   const isOfUsers = new Set(users.map(({ node }) => node))
   const again = wires
     .filter(({ node }) => isOfUsers.has(node))
     .reduce((total, { at }) => total + wireBetween(before, now, at).again, 0)
   return {
-    wanted: sum(({ wanted }) => wanted),
-    inTime: sum(({ inTime }) => inTime),
-    failed: sum(({ failed }) => failed),
-    again: again / seconds,
-    p50: percentileUs(latencies, 0.5),
-    p99: percentileUs(latencies, 0.99),
-    waiting: boxes.map(({ at }) => boxBetween(before, now, at).waiting),
+    wanted: perS('wanted'),
+    inTime: perS('inTime'),
+    failed: perS('failed'),
+    again: (sample * again) / seconds,
+    p50: latencyAt(0.5),
+    p99: latencyAt(0.99),
+    waiting: boxes.map(({ node, at }) => boxBetween(before, now, at).waiting * weightOf(nodes[node]!)),
     hits: hitShare(caches.map(({ at }) => cacheBetween(before, now, at))),
     servers: scaler === undefined ? null : [now[scaler.at] ?? 0, now[scaler.at + 1] ?? 0],
   }
@@ -188,8 +204,8 @@ function countReads({ rows }: Samples, nodes: readonly NodeView[]): number {
 }
 
 function hitShare(caches: readonly ReturnType<typeof cacheBetween>[]): number | null {
-  const hits = caches.reduce((sum, cache) => sum + cache.hits, 0)
-  const reads = caches.reduce((sum, { misses }) => sum + misses, hits)
+  const hits = sum(caches, (cache) => cache.hits)
+  const reads = hits + sum(caches, ({ misses }) => misses)
   return reads === 0 ? null : hits / reads
 }
 

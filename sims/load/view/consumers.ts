@@ -4,9 +4,12 @@ import { boxPlan } from '../../../src/design/plan.ts'
 import type { BoxPicture, ConsumerBacklog } from '../../../src/kit/pictures/flowPicture.ts'
 import { groupLagsOf } from '../measure/backlog/lag.ts'
 import { listStalls, listSubscriptions, type Subscription } from '../measure/backlog/stalls.ts'
+import { countPartitions } from '../measure/sampling.ts'
+import { serversBehind } from '../model/sampling/weight.ts'
 import { activeJobCount } from '../model/servers/jobs.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { BACKLOG, SATURATED_LOAD } from './occupancy.ts'
+import { perServer } from './realCounts.ts'
 
 /** A backlog that shrinks by more than this share of the arrivals is being worked off. */
 const DRAINING_SHARE = 0.3
@@ -19,7 +22,7 @@ interface ConsumerContext {
   readonly isSteady: (node: string) => boolean
 }
 
-/** One server's part of one source's backlog. */
+/** One real server's part of one source's backlog. */
 interface Share extends Omit<ConsumerBacklog, 'isSaturated'> {
   readonly node: string
   /** Whether the server's throughput shows its limit. */
@@ -69,7 +72,15 @@ function shareBacklog(subscription: Subscription, { view, growthPerS }: Consumer
     // A log's lag includes the records in progress.
     const waiting = partitions === 0 ? all : count - activeJobCount(worker.memory!.jobs)
     if (count === 0 || waiting < BACKLOG) return []
-    return { node: worker.id, count, growthPerS: (growth * count) / all, partitions, isMeasurable }
+    const own = perServer(worker, count)
+    const ownPartitions = partitions / serversBehind(worker, worker.memory)
+    return {
+      node: worker.id,
+      count: own,
+      growthPerS: (growth * own) / all,
+      partitions: ownPartitions,
+      isMeasurable,
+    }
   })
 }
 
@@ -99,8 +110,11 @@ function measureBacklog(
   const lags = groupLagsOf(source, nodes)
   const { all = 0, byPart = [] } = lags.find(({ box }) => box === group) ?? {}
   const shareOf = ({ memory }: NodeView<'worker'>) => {
-    const lanes = memory!.consumers.find(({ log }) => log === source.id)?.lanes ?? []
-    return { count: lanes.reduce((sum, { part }) => sum + byPart[part]!, 0), partitions: lanes.length }
+    const parts = memory!.consumers.find(({ log }) => log === source.id)?.lanes.map(({ part }) => part) ?? []
+    return {
+      count: parts.reduce((sum, part) => sum + byPart[part]!, 0),
+      partitions: countPartitions(source, parts),
+    }
   }
   return { all, isLargest: lags.every((lag) => lag.all <= all), shareOf }
 }

@@ -2,7 +2,7 @@
 
 import { canTalk, formatSeconds, milliseconds, pluralize } from '../../../src/kit/index.ts'
 import type { FlowDatabase, ReplicaPicture } from '../../../src/kit/pictures/flowPicture.ts'
-import { latestLeader, unreplicatedIn } from '../measure/databaseFindings.ts'
+import { countShards, latestLeader, unreplicatedIn } from '../measure/databaseFindings.ts'
 import { auditLedger, findLosses } from '../measure/ledger/partitions.ts'
 import { findOfflineStatus } from '../measure/ledger/restores.ts'
 import { PROTOCOLS } from '../model/databases/protocols.ts'
@@ -18,6 +18,7 @@ import {
 } from '../model/databases/status.ts'
 import type { PictureView } from '../system.ts'
 import { OFFLINE_LABELS } from './backups.ts'
+import { describeLost, perServer, pluralizeReal } from './realCounts.ts'
 
 export function describeDatabases(view: PictureView): readonly FlowDatabase[] {
   const all = listShards(view.nodes)
@@ -82,7 +83,9 @@ function describeLag(
   const missing = log.entriesOn(leader.disk).length - matching
   const oldestUs = missing > 0 ? log.entriesOn(leader.disk)[matching]!.stampUs : nowUs
   if (oldestUs === undefined)
-    return missing < MIN_LAG_ENTRIES ? null : `${pluralize(missing, 'write')} behind`
+    return missing < MIN_LAG_ENTRIES
+      ? null
+      : `${pluralizeReal(leader, perServer(leader, missing), 'write')} behind`
   const lagUs = nowUs - oldestUs
   if (lagUs < MIN_LAG_US) return null
   return `${lagUs < 1_000_000 ? `${milliseconds(lagUs)} ms` : formatSeconds(lagUs)} behind`
@@ -95,7 +98,7 @@ function describeLag(
 function describeMissing({ plan }: ShardStatus, source: Server, replica: Server): string | null {
   const missing =
     PROTOCOLS[plan.protocol].log!.entriesOn(source.disk).length - countMatching(plan, source, replica)
-  return missing > 0 ? `lacks ${pluralize(missing, 'write')}` : null
+  return missing > 0 ? `lacks ${pluralizeReal(source, perServer(source, missing), 'write')}` : null
 }
 
 function findWarning(
@@ -109,32 +112,33 @@ function findWarning(
     members.some((node) => leader !== null && node !== leader && canTalk(view, leader.id, node.id)),
   )
   return {
-    warning: `${pluralize(unreplicated, 'write')} not replicated`,
+    warning: `${pluralizeReal(shards[0]!.members[0]!, unreplicated, 'write')} not replicated`,
     ...(isReplicating && { isRoutine: true }),
   }
 }
 
 function findProblem(view: PictureView, shards: readonly ShardStatus[]): string | null {
   const { plan } = shards[0]!
-  const inShards = (count: number) => (shards.length === 1 ? '' : ` in ${pluralize(count, 'shard')}`)
+  const inShards = (some: readonly ShardStatus[]) =>
+    shards.length === 1 ? '' : ` in ${pluralize(countShards(some), 'shard')}`
   const vacant = shards.filter((shard) => shard.leader === null && latestLeader(view, shard) !== null)
-  if (vacant.length > 0) return `no ${leaderTitle(plan)}${inShards(vacant.length)}`
+  if (vacant.length > 0) return `no ${leaderTitle(plan)}${inShards(vacant)}`
   const short = shards.filter(({ members }) => members.filter(({ up }) => up).length < countNeeded(plan))
-  if (short.length > 0) return `too few replicas${inShards(short.length)}`
+  if (short.length > 0) return `too few replicas${inShards(short)}`
   const unleased = shards.filter(
     ({ leader, plan }) =>
       leader?.memory?.term === 0 && plan.manager !== null && !canTalk(view, leader.id, plan.manager),
   )
-  if (unleased.length > 0) return `primary has no lease${inShards(unleased.length)}`
+  if (unleased.length > 0) return `primary has no lease${inShards(unleased)}`
   const offline = findOfflineStatus(view, shards[0]!.box)
   if (offline !== null) return OFFLINE_LABELS[offline]
   const homes = shards.map(({ members }) => view.nodes.findIndex(({ id }) => id === members[0]!.id))
   const { byNode } = findLosses(auditLedger(view.truth.ledger.entries, view.nodes), view.nodes)
   const lost = homes.reduce((sum, home) => sum + (byNode[home] ?? 0), 0)
-  if (lost > 0) return `${pluralize(lost, 'acknowledged write')} lost`
+  if (lost > 0) return describeLost(shards[0]!.members[0]!, lost)
   const alone = shards.filter(
     ({ plan }) =>
       plan.settings.acks === 'all' && listOutOfSync(view.nodes, plan).length === plan.members.length - 1,
   )
-  return alone.length > 0 ? `no replica in sync${inShards(alone.length)}` : null
+  return alone.length > 0 ? `no replica in sync${inShards(alone)}` : null
 }

@@ -39,6 +39,7 @@ export const keyEvents: AccountHooks<LoadSystem>['events'] = {
   sessionOver: true,
   polledTooLate: true,
   assigns: ({ generation }) => generation > 1,
+  assignsSample: ({ generation }) => generation > 1,
   // Each proposal raises the token by the number of servers.
   acquires: ({ token, servers }) => token >= 2 * servers,
   losesLease: true,

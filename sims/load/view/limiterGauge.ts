@@ -6,7 +6,9 @@ import { MS } from '../../../src/kit/index.ts'
 import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
 import { admit, freshLimiter, type Limiter, type LimitRule, windowOf } from '../model/limits/limiter.ts'
 import { isCountedElsewhere } from '../model/limits/limits.ts'
+import { scaleLimit } from '../model/sampling/limits.ts'
 import type { PictureNode, PictureView, ServerName } from '../system.ts'
+import { isSampled, perServer } from './realCounts.ts'
 
 /** A per-user limit has one limiter for each user, so it is not drawn. */
 export function hasOwnLimiter(plan: BoxPlan, { broken }: PictureView): boolean {
@@ -18,16 +20,16 @@ export function describeLimiter(node: PictureNode<ServerName>, view: PictureView
   const plan = boxPlan(node)
   const { limiters, latest } = node.memory!.limits
   const [state, second] = Object.values(limiters)
-  const rule = hasOwnLimiter(plan, view) ? plan : plan.limit === 0 ? latest : null
+  // A shared counter of a sampled run knows only the scaled rule.
+  const rule = hasOwnLimiter(plan, view) ? plan : plan.limit === 0 && !isSampled(node) ? latest : null
   if (rule === null || second !== undefined) return null
   const { limit, burst } = rule
   const limiter = view.broken.fixedWindow === true ? 'fixed' : rule.limiter
   const nowUs = node.clock.monotonicUs
-  const left = countAdmissible(
-    state?.kind === limiter ? state : freshLimiter(),
-    { limiter, limit, burst },
-    nowUs,
-  )
+  const real = { limiter, limit, burst }
+  const scaled = scaleLimit(real, perServer(node, 1))
+  const admissible = countAdmissible(state?.kind === limiter ? state : freshLimiter(), scaled, nowUs)
+  const left = Math.round((admissible * capacityOf(real)) / capacityOf(scaled))
   if (limiter === 'bucket' || limiter === 'gcra')
     return { level: left, of: burst, says: `${left}/${burst} tokens`, note: `refills at ${limit}/s` }
   if (limiter === 'leaky')
@@ -36,6 +38,12 @@ export function describeLimiter(node: PictureNode<ServerName>, view: PictureView
   const note =
     limiter === 'fixed' ? `resets in ${Math.ceil((windowUs - (nowUs % windowUs)) / MS)} ms` : 'sliding'
   return { level: quota - left, of: quota, says: `${quota - left}/${quota} in this window`, note }
+}
+
+/** The requests that an idle limiter admits at once. */
+function capacityOf({ limiter, limit, burst }: LimitRule): number {
+  if (limiter === 'bucket' || limiter === 'gcra') return burst
+  return limiter === 'leaky' ? burst + 1 : windowOf(limit).quota
 }
 
 /** Offers requests to a copy of the limiter until it rejects one, so the figure cannot disagree with the algorithm. */

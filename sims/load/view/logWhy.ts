@@ -6,9 +6,11 @@ import { isSlow, pluralize } from '../../../src/kit/index.ts'
 import { groupLagsOf } from '../measure/backlog/lag.ts'
 import { explainShortage } from '../measure/backlog/shortage.ts'
 import { listStalls, listSubscriptions } from '../measure/backlog/stalls.ts'
+import { countServers } from '../measure/sampling.ts'
 import { listOutages } from '../model/kafka/outages.ts'
 import { clusterOf } from '../model/kafka/status.ts'
 import type { PictureNode, PictureView } from '../system.ts'
+import { perServer, pluralizeReal, toPartitionLag } from './realCounts.ts'
 
 export function whyBehind(
   log: PictureNode<'log' | 'controller'>,
@@ -22,12 +24,24 @@ export function whyBehind(
     const { members, untilUs } = groups[i]!
     const isRebalancing = untilUs > 0
     const facts: Fact[] = [
-      { holds: members.length > 0, text: `The group has ${pluralize(members.length, 'consumer')}` },
+      {
+        holds: members.length > 0,
+        text: `The group has ${pluralize(
+          countServers(
+            view.nodes,
+            members.map(({ id }) => id),
+          ),
+          'consumer',
+        )}`,
+      },
       {
         holds: !isRebalancing,
         text: isRebalancing ? 'A rebalance is in progress' : 'No rebalance is in progress',
       },
-      { holds: false, text: `The largest partition lag is ${pluralize(Math.max(...byPart), 'record')}` },
+      {
+        holds: false,
+        text: `The largest partition lag is ${pluralizeReal(log, Math.max(...byPart.map((each, part) => toPartitionLag(log, each, part))), 'record')}`,
+      },
     ]
     const subscription = listSubscriptions(view.nodes).find(
       ({ source, group }) => source === log && group === box,
@@ -42,7 +56,7 @@ export function whyBehind(
     return [
       {
         id: `behind ${box}`,
-        ask: `Why is ${box} ${pluralize(all, 'record')} behind?`,
+        ask: `Why is ${box} ${pluralizeReal(log, perServer(log, all), 'record')} behind?`,
         about: { node: log.id },
         answer: { say: obstacle?.text ?? say, facts: log.plan?.pubSub ? [] : facts, rule: null },
       },

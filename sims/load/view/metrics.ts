@@ -2,14 +2,17 @@
 
 import { count, duration, harm, type Incidents, type Metric, share } from '../../../src/kit/index.ts'
 import { longestWait } from '../../../src/kit/metrics/responses.ts'
-import { boxBetween, gaugeOffsetsOf, gauges, usersBetween } from '../measure/gauges.ts'
+import { S } from '../../../src/kit/util/time.ts'
+import { gaugeOffsetsOf, gauges } from '../measure/gauges.ts'
 import { oldestPendingUs } from '../measure/ledger/traffic.ts'
 import { outcome } from '../measure/outcome.ts'
-import { percentileUs } from '../model/structures/latency.ts'
 import type { PictureView } from '../system.ts'
+import { pointOf } from './charts.ts'
 
 export function metrics(view: PictureView): readonly Metric[] {
-  return [...recentMetrics(view), ...runMetrics(view)]
+  const all = [...recentMetrics(view), ...runMetrics(view)]
+  if (view.truth.samplePeriods.length === 0) return all
+  return all.map((metric) => (metric.estimate === undefined ? { ...metric, isEstimate: true } : metric))
 }
 
 /**
@@ -19,21 +22,22 @@ export function metrics(view: PictureView): readonly Metric[] {
 function recentMetrics(view: PictureView): readonly Metric[] {
   const now = gauges(view.nodes, view.nowUs)
   const { values: before = now.map(() => 0), overUs = Math.max(1, view.nowUs) } = view.lately ?? {}
-  const { users, boxes } = gaugeOffsetsOf(view.nodes)
-  const all = users.map(({ at }) => usersBetween(before, now, at))
-  const sum = (of: (one: (typeof all)[number]) => number) => all.reduce((total, one) => total + of(one), 0)
-  const latencies = all[0]?.latencies.map((_, i) => sum((one) => one.latencies[i]!)) ?? []
-  const perS = (field: 'inTime' | 'failed') => Math.round(sum((one) => one[field]) / (overUs / 1_000_000))
-  const waiting = boxes.map(({ at }) => boxBetween(before, now, at).waiting)
+  const { inTime, failed, p50, p99, waiting } = pointOf(
+    before,
+    now,
+    overUs / S,
+    gaugeOffsetsOf(view.nodes),
+    view.nodes,
+  )
   return [
-    { ...count('goodput (req/s)', perS('inTime')), insteadOf: 'writes answered' },
-    { ...count('errors (req/s)', perS('failed')), kind: 'errors', insteadOf: 'stale reads' },
+    { ...count('goodput (req/s)', Math.round(inTime)), insteadOf: 'writes answered' },
+    { ...count('errors (req/s)', Math.round(failed)), kind: 'errors', insteadOf: 'stale reads' },
     {
-      ...duration('p99 latency', percentileUs(latencies, 0.99)),
+      ...duration('p99 latency', p99),
       kind: 'p99',
       insteadOf: 'acknowledged writes lost',
     },
-    { ...duration('p50 latency', percentileUs(latencies, 0.5)), insteadOf: 'slowest write' },
+    { ...duration('p50 latency', p50), insteadOf: 'slowest write' },
     { ...count('longest queue', Math.max(0, ...waiting)), insteadOf: 'messages per operation' },
   ]
 }
@@ -54,5 +58,7 @@ function runMetrics(view: PictureView): readonly Metric[] {
 }
 
 function ifMeasured(title: string, incidents: Incidents | undefined): readonly Metric[] {
-  return incidents === undefined ? [] : [harm(title, incidents.count)]
+  if (incidents === undefined) return []
+  const { count, estimate } = incidents
+  return [{ ...harm(title, count), ...(estimate !== undefined && { estimate }) }]
 }

@@ -1,15 +1,19 @@
 // Lists the individual requests inside a server: queued, being processed, or waiting for a dependency.
 
+import { range } from 'd3-array'
 import { type BoxPlan, boxPlan } from '../../../src/design/plan.ts'
 import type { BoxPicture, RequestKind, RequestLine } from '../../../src/kit/pictures/flowPicture.ts'
+import { MIN_SAMPLES } from '../measure/sampling.ts'
 import { findAttempt } from '../model/calls/attempts.ts'
+import { activeCallsOf, type Call } from '../model/calls/callState.ts'
 import type { CallerMemory } from '../model/calls/transmit.ts'
 import { callEpoch } from '../model/requests/epochs.ts'
 import type { Ask } from '../model/requests/messages.ts'
 import { activeJobCount, type Job } from '../model/servers/jobs.ts'
-import type { Waiting } from '../model/servers/service.ts'
+import { busyThreadCount, queuedRequestCount, type Waiting } from '../model/servers/service.ts'
 import { timerOf } from '../model/servers/work.ts'
-import type { PictureNode, ServerName, WorldView } from '../system.ts'
+import type { NodeView, PictureNode, ServerName, WorldView } from '../system.ts'
+import { perServer } from './realCounts.ts'
 
 export type Callers = ReadonlyMap<string, CallerMemory | null>
 
@@ -69,16 +73,27 @@ function classifyWaiting(callers: Callers, { ask, from }: Waiting<Ask>): Request
   return ask.try > 1 ? 'retry' : 'request'
 }
 
-/** `kinds` lists every request, oldest first. */
-export function sampleLine(kinds: readonly RequestKind[], oldestSinceUs: number | null): RequestLine {
-  const oneIn = roundSampleRatio(kinds.length / MAX_DOTS)
+/** `kinds` lists the simulated requests, oldest first. They stand for a line of `count` real ones. */
+export function sampleLine(
+  kinds: readonly RequestKind[],
+  oldestSinceUs: number | null,
+  count: number,
+): RequestLine {
+  const oneIn = roundSampleRatio(count / MAX_DOTS)
+  const abandoned = kinds.filter((kind) => kind === 'abandoned').length
+  const isRepresentative = kinds.length >= Math.min(count, MIN_SAMPLES)
   return {
-    count: kinds.length,
-    abandoned: kinds.reduce((sum, kind) => sum + Number(kind === 'abandoned'), 0),
-    marks: kinds.filter((_, i) => i % oneIn === 0),
+    count,
+    abandoned: abandoned > 0 && isRepresentative ? Math.round((abandoned * count) / kinds.length) : 0,
+    marks: range(0, count, oneIn).map((i) => kinds[Math.floor((i * kinds.length) / count)] ?? 'request'),
     oneIn,
-    oldestSinceUs,
+    oldestSinceUs: isRepresentative ? oldestSinceUs : null,
   }
+}
+
+/** The calls that one real server has open. */
+export function countOpenCalls(node: NodeView, call: Call): number {
+  return call.crowd === undefined ? Math.round(perServer(node, call.active)) : activeCallsOf(call)
 }
 
 /** The node must be up. */
@@ -105,18 +120,24 @@ export function describeOccupancy(
         )
       : null
   misses?.sort((a, b) => a.atUs - b.atUs)
+  const used = Math.round(busyThreadCount(memory, plan))
   return {
     queued: sampleLine(
       waiting.map((each) => classifyWaiting(callers, each)),
       sinceUs(waiting[0]),
+      queuedRequestCount(memory),
     ),
-    slots,
+    // A crowd has no individual requests to draw.
+    ...(memory.crowd === undefined && { slots }),
     ...(!plan.hangs && { serviceUs: plan.workUs * plan.slower }),
     ...(plan.threads > 0 && {
       threads: {
-        used: activeJobCount(jobs),
+        used,
         of: plan.threads,
-        blocked: countBlocked(memory),
+        blocked: countBlocked(memory).map(({ on, count }) => ({
+          on,
+          count: Math.round((count * used) / Math.max(count, activeJobCount(jobs))),
+        })),
         ...findBulkhead(plan),
       },
     }),
@@ -124,6 +145,7 @@ export function describeOccupancy(
       fetching: sampleLine(
         misses.map((job) => classifyJob(callers, job)),
         sinceUs(misses[0]),
+        Math.round(perServer(node, misses.length)),
       ),
     }),
   }

@@ -25,21 +25,31 @@ import {
   wireBetween,
 } from '../measure/gauges.ts'
 import { auditLedger } from '../measure/ledger/partitions.ts'
+import { countBehind, MIN_SAMPLES, sampleOfRun } from '../measure/sampling.ts'
 import type { Call } from '../model/calls/callState.ts'
 import { isKafka, isReplicated } from '../model/roles.ts'
+import { sampleOf } from '../model/sampling/weight.ts'
 import type { ServiceMemory } from '../model/servers/service.ts'
 import { queuedRequestCount } from '../model/servers/service.ts'
-import type { PictureNode, PictureView } from '../system.ts'
+import type { PictureNode, PictureView, ServerName } from '../system.ts'
 import { describeStorage, describeTable } from './backups.ts'
 import { describeClusters } from './brokers.ts'
 import { describeFloor, isBackedBy, listEntries, listStored, type ShownEntry } from './cacheEntries.ts'
-import { drawCard } from './cards.ts'
+import { drawCard, drawWeight } from './cards.ts'
 import { markOverloadedConsumers } from './consumers.ts'
 import { describeDatabases } from './databases.ts'
 import { describeLimiter, hasOwnLimiter } from './limiterGauge.ts'
 import { logBox } from './logBox.ts'
-import { BACKLOG, type Callers, describeOccupancy, indexCallers, SATURATED_LOAD } from './occupancy.ts'
+import {
+  BACKLOG,
+  type Callers,
+  countOpenCalls,
+  describeOccupancy,
+  indexCallers,
+  SATURATED_LOAD,
+} from './occupancy.ts'
 import { queueBox } from './queueBox.ts'
+import { formatPerServer, formatReal, isSampled, perServer } from './realCounts.ts'
 import { describePower, isOff, scalerBox } from './scalerBox.ts'
 
 const HARM_SHOWN_US = 10_000_000
@@ -108,9 +118,11 @@ export function picture(view: PictureView) {
     // line in place of the role, so the detail text uses the second line.
     const usage = lines[role === node.id ? 1 : 0]?.text
     const detail = stale || replica?.lag || (status === 'crashed' || node.process === 'queue' ? null : usage)
+    const card = drawCard(node, view, entries[i] ?? [])
     return {
       ...PLAIN_NODE,
-      ...drawCard(node, view, entries[i] ?? []),
+      ...card,
+      parts: [...drawWeight(flow.boxes[i]!), ...(card.parts ?? [])],
       glyph,
       letter,
       ...(role !== node.id && { role }),
@@ -166,7 +178,10 @@ function flowOf(view: PictureView): FlowPicture {
   )
   const callers = indexCallers(view)
   const databases = [...describeDatabases(view), ...describeClusters(view)]
-  const boxes = view.nodes.map((node, i) => boxOf(view, node, at.get(i)!, lately, callers))
+  const boxes = view.nodes.map((node, i) => ({
+    ...boxOf(view, node, at.get(i)!, lately, callers),
+    ...describeWeight(node, view),
+  }))
   const offsetOf = (id: string) => at.get(view.nodes.findIndex((node) => node.id === id))!
   return {
     boxes: markOverloadedConsumers(boxes, { view, ...readTrends(lately, offsetOf) }),
@@ -175,7 +190,18 @@ function flowOf(view: PictureView): FlowPicture {
     wires: places.wires.map((place) => wireOf(view, place, lately)),
     hopUs: (latencyMinUs + latencyMaxUs) / 2,
     ...(isInOutage(view) && { isOutage: true }),
+    ...(view.nodes.some(isSampled) && { sample: sampleOfRun(view.nodes) }),
   }
+}
+
+/** Backup storage is one place, however many shards it holds. */
+function describeWeight(
+  node: PictureNode,
+  { nodes }: PictureView,
+): Pick<BoxPicture, 'standsFor' | 'running'> {
+  const { standsFor = 1, scaled } = boxPlan(node)
+  if (standsFor === 1 || node.process === 'backup') return {}
+  return { standsFor, ...(scaled?.minServers !== undefined && { running: countBehind(node, nodes) }) }
 }
 
 function readTrends({ before, now, seconds }: RecentGauges, offsetOf: (node: string) => number) {
@@ -250,7 +276,7 @@ function boxOf(
       ...(node.process !== 'users' && crashedServerParts(plan, view)),
       lines: [{ text: node.plan?.managed ? 'provider outage' : 'crashed', kind: 'crashed' }],
     }
-  if (node.process === 'users') return { ...common, ...describeUsers(at, lately), ...countSent(node) }
+  if (node.process === 'users') return { ...common, ...describeUsers(node, at, lately), ...countSent(node) }
   if (node.process === 'queue') return { ...common, ...queueBox(node, view.nodes, MAX_CELLS) }
   if (node.process === 'log') return { ...common, ...logBox(node, view) }
   if (node.process === 'scaler') return { ...common, ...scalerBox(node) }
@@ -259,23 +285,24 @@ function boxOf(
   const { came, served, busyUs } = boxBetween(lately.before, lately.now, at)
   const load = plan.workers === 0 ? null : busyUs / S / lately.seconds / plan.workers
   const waiting = queuedRequestCount(memory)
-  const usage = load === null ? { text: rate(came, lately) } : describeShare(load, 'busy')
+  const usage = load === null ? { text: rate(node, came, lately) } : describeShare(load, 'busy')
   // Random arrivals are throttled well before the mean utilization reaches the limit.
   const isThrottling = node.clock.monotonicUs - (memory.throttledUs ?? -Infinity) < lately.seconds * S
   const isBackedUp = waiting >= Math.min(BACKLOG, Math.max(1, plan.places)) && (load ?? 0) >= SATURATED_LOAD
   const isStandby = memory.lease?.term === 0
   // A cache's status line has no room for both its request rate and a backlog of open calls.
-  const isPiledUp = node.process === 'cache' && memory.calls.some(({ active }) => active >= BACKLOG)
+  const isPiledUp =
+    node.process === 'cache' && memory.calls.some((call) => countOpenCalls(node, call) >= BACKLOG)
   const hitRate = node.process === 'cache' ? measureHitRate(node, at, lately) : null
   const lines = [
     ...(hitRate === null ? [] : [describeShare(hitRate, 'hits')]),
     ...(isPiledUp ? [] : [describePower(memory) ?? withLeaseRole(usage, memory)]),
-    ...describeOpenCalls(memory),
+    ...describeOpenCalls(node),
   ]
   return {
     ...common,
     status: common.status === 'up' && isOff(memory) ? 'off' : common.status,
-    workers: plan.workers === 0 ? null : { busy: memory.workers.busy, of: plan.workers },
+    workers: plan.workers === 0 ? null : { busy: Math.round(memory.workers.busy), of: plan.workers },
     waiting:
       plan.workers === 0
         ? null
@@ -284,10 +311,12 @@ function boxOf(
     ...describeTable(node),
     ...describeOccupancy(node, callers, view.nowUs),
     // An instance is also held while its request waits for calls.
-    ...(plan.isServerless && !plan.hangs && served > 0 && { serviceUs: Math.round(busyUs / served) }),
+    ...(plan.isServerless &&
+      !plan.hangs &&
+      served > 0 && { serviceUs: Math.round(busyUs / perServer(node, served)) }),
     lines,
     load,
-    perS: came / lately.seconds,
+    perS: perServer(node, came) / lately.seconds,
     ...(hitRate !== null && { hitRate }),
     ...(isStandby && { isStandby }),
     ...((isBackedUp || isThrottling) && { isOverloaded: true }),
@@ -310,12 +339,16 @@ function crashedServerParts(
   }
 }
 
-function describeUsers(at: number, lately: RecentGauges): Pick<BoxPicture, 'lines' | 'perS' | 'failing'> {
+function describeUsers(
+  node: PictureNode,
+  at: number,
+  lately: RecentGauges,
+): Pick<BoxPicture, 'lines' | 'perS' | 'failing'> {
   const { wanted, inTime, failed } = usersBetween(lately.before, lately.now, at)
   const share = failed / (inTime + failed)
   return {
-    lines: [{ text: rate(wanted, lately) }],
-    perS: wanted / lately.seconds,
+    lines: [{ text: rate(node, wanted, lately) }],
+    perS: perServer(node, wanted) / lately.seconds,
     ...(share >= MIN_FAILING_SHARE && {
       failing: `${percent(inTime > 0 ? Math.min(share, 0.99) : share)} failing`,
     }),
@@ -328,15 +361,12 @@ function countSent(node: PictureNode<'users'>): Pick<BoxPicture, 'sent'> {
   return usersPlan(node).rate === 0 && wanted <= MAX_COUNTED_REQUESTS ? { sent: wanted } : {}
 }
 
-function measureHitRate(
-  { memory, clock }: PictureNode<'cache'>,
-  at: number,
-  lately: RecentGauges,
-): number | null {
+function measureHitRate(node: PictureNode<'cache'>, at: number, lately: RecentGauges): number | null {
+  const { memory, clock } = node
   // A restart resets the counters, so they cannot be compared with earlier ones.
   const hasRestarted = clock.monotonicUs - memory!.sinceUs < lately.seconds * S
   const { hits, misses } = hasRestarted ? memory! : cacheBetween(lately.before, lately.now, at)
-  return hits + misses === 0 ? null : hits / (hits + misses)
+  return hits + misses < (sampleOf(node) > 1 ? MIN_SAMPLES : 1) ? null : hits / (hits + misses)
 }
 
 function describeShare(share: number, noun: string): StatusLine {
@@ -348,10 +378,11 @@ function withLeaseRole(usage: StatusLine, { lease }: ServiceMemory): StatusLine 
   return lease.term === 0 ? { text: 'standby' } : { ...usage, text: `leader, ${usage.text}` }
 }
 
-function describeOpenCalls({ calls }: ServiceMemory): readonly StatusLine[] {
-  return calls
-    .filter(({ active, detached }) => active > 0 && detached === null)
-    .map(({ active, box }) => ({ text: `${active} awaiting ${box}`, kind: 'calls' }))
+function describeOpenCalls(node: PictureNode<ServerName>): readonly StatusLine[] {
+  return node.memory!.calls.flatMap((call): StatusLine | [] => {
+    const open = call.detached === null ? countOpenCalls(node, call) : 0
+    return open > 0 ? { text: `${formatReal(node, open)} awaiting ${call.box}`, kind: 'calls' } : []
+  })
 }
 
 function triesOf({ queue: { items, head } }: ServiceMemory): readonly number[] {
@@ -370,12 +401,13 @@ function wireOf(
   const { asked, again, bad } = wireBetween(lately.before, lately.now, at)
   const { memory } = asker
   const call = memory?.calls.find((one) => one.box === box)
+  const sample = sampleOf(asker)
   return {
     from: asker.id,
     to: plan.to[server]!,
-    perS: asked / lately.seconds,
-    againPerS: again / lately.seconds,
-    failedPerS: bad / lately.seconds,
+    perS: (asked * sample) / lately.seconds,
+    againPerS: (again * sample) / lately.seconds,
+    failedPerS: (bad * sample) / lately.seconds,
     breaker: call === undefined || plan.breakAt === 0 ? null : breakerOf(call, server, plan, view.nowUs),
     out: call === undefined ? null : findOutOfRotation(call, server, view.nowUs),
     isOptional: plan.optional,
@@ -406,8 +438,8 @@ function findOutOfRotation({ servers, driver }: Call, server: number, nowUs: num
   return outUntilUs > nowUs ? { reason: 'ejected', remainingUs: outUntilUs - nowUs } : null
 }
 
-function rate(count: number, { seconds: s }: RecentGauges): string {
-  return `${Math.round(count / s)} req/s`
+function rate(node: PictureNode, count: number, { seconds: s }: RecentGauges): string {
+  return `${formatPerServer(node, count / s)} req/s`
 }
 
 function percent(share: number): string {

@@ -6,6 +6,7 @@ import { nodesRunning } from '../../../src/kit/index.ts'
 import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
 import type { NodeView, PictureNode } from '../system.ts'
 import { sampleLine } from './occupancy.ts'
+import { formatPerServer, perServer } from './realCounts.ts'
 
 /** A job that was delivered more recently, or its acknowledgment, may still be in transit. */
 const MAX_TRANSIT_US = 500_000
@@ -34,24 +35,29 @@ export function queueBox(
   const redeliveries = countAwaitingRedelivery(queue, nodes)
   const ready = cells.list.filter((cell) => cell?.dueUs === 0)
   const next = ready.slice(0, maxCells)
+  const toReal = (count: number) => Math.round(perServer(queue, count))
   const counts = [
     [cells.waiting, 'waiting'],
     [redeliveries, 'to redeliver'],
     [cells.inFlight - redeliveries, 'in flight'],
-    [dead.length, dead.length === 1 ? 'dead letter' : 'dead letters'],
+    [dead.length, toReal(dead.length) === 1 ? 'dead letter' : 'dead letters'],
   ] as const
   return {
-    ...(redeliveries > cells.waiting && { warning: `${redeliveries} to redeliver` }),
-    waiting: { count: cells.waiting, of: null, tries: next.map((cell) => cell!.receives + 1) },
+    ...(redeliveries > cells.waiting && { warning: `${formatPerServer(queue, redeliveries)} to redeliver` }),
+    waiting: { count: toReal(cells.waiting), of: null, tries: next.map((cell) => cell!.receives + 1) },
     queued: sampleLine(
       [
         ...ready.map((cell) => (cell!.receives > 0 ? 'retry' : 'request')),
         ...Array(redeliveries).fill('retry'),
       ],
       null,
+      toReal(ready.length + redeliveries),
     ),
     lines: counts
       .filter(([count], i) => count > 0 || (i === 0 && redeliveries === 0))
-      .map(([count, what], i) => ({ text: `${count} ${what}`, ...(i > 0 && { kind: 'detail' }) })),
+      .map(([count, what], i) => ({
+        text: `${formatPerServer(queue, count)} ${what}`,
+        ...(i > 0 && { kind: 'detail' }),
+      })),
   }
 }

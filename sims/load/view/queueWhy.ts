@@ -1,10 +1,12 @@
 // Explains why a job is not done: no worker has room for it, or it was redelivered after its visibility timeout.
 
-import { milliseconds, pluralize, type WhyNotQuestion } from '../../../src/kit/index.ts'
+import { milliseconds, type WhyNotQuestion } from '../../../src/kit/index.ts'
 import { explainShortage } from '../measure/backlog/shortage.ts'
 import { listSubscriptions } from '../measure/backlog/stalls.ts'
+import { countServers } from '../measure/sampling.ts'
 import type { Cell } from '../model/queues/cells.ts'
 import type { PictureNode, PictureView } from '../system.ts'
+import { formatPerServer, perServer, pluralizeReal } from './realCounts.ts'
 
 export function whyQueued(
   { nowUs, nodes }: PictureView,
@@ -22,7 +24,9 @@ export function whyQueued(
 
 function whyWaiting(queue: PictureNode<'queue'>, cell: Cell, nodes: PictureView['nodes']): WhyNotQuestion {
   const { cells, takers } = queue.memory!
-  const up = takers.filter(({ id }) => nodes.some((node) => node.id === id && node.up && !node.paused)).length
+  const ids = takers.map(({ id }) => id)
+  const running = ids.filter((id) => nodes.some((node) => node.id === id && node.up && !node.paused))
+  const up = countServers(nodes, running)
   const say =
     up === 0
       ? 'No consumer is running'
@@ -34,8 +38,11 @@ function whyWaiting(queue: PictureNode<'queue'>, cell: Cell, nodes: PictureView[
     answer: {
       say,
       facts: [
-        { holds: up > 0, text: `${up} of ${takers.length} workers are running` },
-        { holds: false, text: `${pluralize(cells.inFlight, 'job')} in flight, ${cells.waiting} queued` },
+        { holds: up > 0, text: `${up} of ${countServers(nodes, ids)} workers are running` },
+        {
+          holds: false,
+          text: `${pluralizeReal(queue, perServer(queue, cells.inFlight), 'job')} in flight, ${formatPerServer(queue, cells.waiting)} queued`,
+        },
       ],
       rule: null,
     },

@@ -7,11 +7,11 @@ import type { NodeView } from '../system.ts'
 
 export function scalerBox(node: NodeView<'scaler'>): Pick<BoxPicture, 'workers' | 'lines'> {
   const { servers, wishes } = node.memory!
-  const { to } = scalerPlan(node)
+  const { to, max = to.length } = scalerPlan(node)
   return {
-    workers: { busy: servers, of: to.length },
+    workers: { busy: servers, of: max },
     lines: [
-      { text: `${servers} of ${to.length} servers` },
+      { text: `${servers} of ${max} servers` },
       { text: `${wishes.at(-1)?.servers ?? servers} needed` },
     ],
   }

@@ -5,8 +5,7 @@ import type { Fact, WhyNotQuestion } from '../../../src/kit/index.ts'
 import { pluralize } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { isServer } from '../model/roles.ts'
-import type { ServiceMemory } from '../model/servers/service.ts'
-import { lengthOf } from '../model/structures/fifo.ts'
+import { queuedRequestCount, type ServiceMemory } from '../model/servers/service.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 
 export function whyScaled(view: PictureView, scaler: PictureNode<'scaler'>): readonly WhyNotQuestion[] {
@@ -21,19 +20,21 @@ function isTooFew({ nodes }: PictureView, scaler: PictureNode<'scaler'>): boolea
   const { to } = scalerPlan(scaler)
   return nodes
     .filter(isServer)
-    .some(({ id, memory }) => to.includes(id) && memory !== null && lengthOf(memory.queue) > 0)
+    .some(
+      ({ id, memory }) =>
+        to.includes(id) && memory !== null && queuedRequestCount(memory) + memory.checks > 0,
+    )
 }
 
 function whyNotScaledUp(view: PictureView, scaler: PictureNode<'scaler'>): WhyNotQuestion {
   const { servers } = scaler.memory!
-  const { to, lookUs } = scalerPlan(scaler)
-  const starting = view.nodes
-    .filter(isServer)
-    .filter(({ id, memory }) => to.includes(id) && isStarting(memory)).length
+  const { to, max = to.length, lookUs } = scalerPlan(scaler)
+  const scaled = view.nodes.filter(isServer).flatMap(({ id, memory }) => (to.includes(id) && memory) || [])
+  const starting = countStarting(scaled)
   const facts: Fact[] = [
     {
-      holds: servers < to.length,
-      text: `The desired server count is ${servers}, and the maximum is ${to.length}`,
+      holds: servers < max,
+      text: `The desired server count is ${servers}, and the maximum is ${max}`,
     },
     { holds: starting === 0, text: `${pluralize(starting, 'server')} still starting` },
     {
@@ -42,8 +43,8 @@ function whyNotScaledUp(view: PictureView, scaler: PictureNode<'scaler'>): WhyNo
     },
   ]
   const say =
-    servers === to.length
-      ? `It has reached its maximum of ${to.length} servers`
+    servers === max
+      ? `It has reached its maximum of ${max} servers`
       : starting > 0
         ? `${starting === 1 ? 'One server is' : `${starting} servers are`} still starting`
         : `Its next evaluation is in ${seconds(nextUs(view, scaler))} s`
@@ -76,8 +77,10 @@ function whyNotScaledDown(
   }
 }
 
-function isStarting(memory: ServiceMemory | null): boolean {
-  return memory?.power === 'starting'
+function countStarting(scaled: readonly ServiceMemory[]): number {
+  const fleet = scaled[0]?.fleet
+  if (fleet === undefined) return scaled.filter(({ power }) => power === 'starting').length
+  return (fleet.starting.at(-1)?.servers ?? fleet.running) - fleet.running
 }
 
 function nextUs({ nowUs }: PictureView, { timers }: PictureNode<'scaler'>): number {

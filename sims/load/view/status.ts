@@ -10,13 +10,13 @@ import {
   stuck,
 } from '../../../src/kit/index.ts'
 import { describeHang, describeQueue } from '../measure/ledger/reasonText.ts'
+import { countServers } from '../measure/sampling.ts'
 import { describeShard } from '../measure/shardAvailability.ts'
 import { listShards } from '../model/databases/status.ts'
 import { listOutages } from '../model/kafka/outages.ts'
 import { listClusters } from '../model/kafka/status.ts'
 import { isKafka, isQueue, isServer } from '../model/roles.ts'
-import { findExhausted } from '../model/servers/service.ts'
-import { lengthOf } from '../model/structures/fifo.ts'
+import { findExhausted, queuedRequestCount } from '../model/servers/service.ts'
 import type { LoadSystem, NodeView } from '../system.ts'
 import { classifyJob, indexCallers } from './occupancy.ts'
 
@@ -45,11 +45,12 @@ function describeCalls(view: View, caller: NodeView): Status[] {
   if (caller.process === 'scaler' || isKafka(caller) || haltedStatusOf(view, caller.id)) return []
   return Object.entries(plan.calls).flatMap(([box, call]): Status | [] => {
     const { to, cache, groups, streams, asyncMode, onlyIfDown, optional } = call
-    const reached = to.filter((id) => canTalk(view, caller.id, id)).length
-    if (reached === to.length || onlyIfDown) return []
+    const reached = to.filter((id) => canTalk(view, caller.id, id))
+    if (reached.length === to.length || onlyIfDown) return []
     // In a replicated group, it matters which servers are reachable, and not how many.
-    if (reached > 0)
-      return (groups ?? streams) ? [] : safe(`${plan.box} reaches ${reached} of ${to.length} ${box} servers`)
+    const share = `${countServers(view.nodes, reached)} of ${countServers(view.nodes, to)}`
+    if (reached.length > 0)
+      return (groups ?? streams) ? [] : safe(`${plan.box} reaches ${share} ${box} servers`)
     const isDown = to.every((id) => haltedStatusOf(view, id) === 'down')
     const text = `${isAlone(view, caller, to) ? caller.id : plan.box} cannot reach ${to.length === 1 ? to[0] : `any ${box} server`}${isDown && to.length === 1 ? ', which is down' : ''}`
     const isAwaited = !(isQueue(caller) || cache !== undefined || asyncMode || optional)
@@ -64,7 +65,7 @@ function isAlone(view: View, caller: NodeView, servers: readonly string[]): bool
 }
 
 function countQueued(node: NodeView): number {
-  return isServer(node) && node.memory !== null ? lengthOf(node.memory.queue) - node.memory.checks : 0
+  return isServer(node) && node.memory !== null ? queuedRequestCount(node.memory) : 0
 }
 
 /** A server whose workers wait for a saturated one has a long queue too, so the last such server is named. */

@@ -6,6 +6,7 @@ import { firstWhere, MS } from '../../../src/kit/index.ts'
 import type { TrafficSample, WireMark } from '../../../src/kit/pictures/flowPicture.ts'
 import type { RequestQueryContext } from '../../../src/kit/pictures/requestPicture.ts'
 import { S } from '../../../src/kit/util/time.ts'
+import { sampleOfRun } from '../measure/sampling.ts'
 import type { Answer, LoadMessage, RequestMetadata } from '../model/requests/messages.ts'
 import { mix } from '../model/structures/hash.ts'
 import { arrivalRateOf } from '../model/users/flows.ts'
@@ -54,7 +55,7 @@ export function sampleTraffic(context: Context): TrafficSample[] {
       ...ids.flatMap((id) => rank(markMessage(context, id, isManual), id)),
       ...notes.flatMap((index) => rank(markTimeout(context, index), index)),
     ]
-    return { windowUs, oneIn, isDense, marks }
+    return { windowUs, oneIn: oneIn * sampleOfRun(view.nodes), isDense, marks }
   })
   // Labeled messages move at their real speed, so the window only decides how long they stay after arriving.
   const labeled = samples.find(({ windowUs, marks }) => windowUs === S && marks.some(({ label }) => label))

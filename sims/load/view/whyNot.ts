@@ -8,7 +8,7 @@ import {
   pluralize,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
-import { lengthOf } from '../model/structures/fifo.ts'
+import { queuedRequestCount } from '../model/servers/service.ts'
 import type { PictureNode, PictureView, ServerName } from '../system.ts'
 import { whyMissed } from './keyWhy.ts'
 import { whyBehind } from './logWhy.ts'
@@ -42,7 +42,7 @@ export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
 /** Explains why the oldest queued request is still waiting. */
 function whyWaiting(node: PictureNode<ServerName>): readonly WhyNotQuestion[] {
   const memory = node.memory!
-  const waiting = lengthOf(memory.queue)
+  const waiting = queuedRequestCount(memory) + memory.checks
   const first = memory.queue.items[memory.queue.head]
   if (waiting === 0 || first?.ask.type !== 'Ask') return []
   const plan = boxPlan(node)

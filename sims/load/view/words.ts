@@ -54,6 +54,7 @@ export const notes = {
   'takenBack(server, checks)':
     '{node} marks {server} healthy after it passes its health check {checks:times}',
   'usable(usable, servers)': '{node} now routes to {usable} of {servers:servers}',
+  'usableSample(usable, servers)': '{node} now routes to {usable} of the {servers} simulated servers',
   'deleted(request, worker)': '{worker} completed job {request}, so {node} deletes it',
   'deletedBefore(request, worker)': '{worker} completed job {request}, which {node} had already removed',
   'givenAgain(request, worker, attempt)': '{node} redelivers job {request} to {worker} (attempt {attempt})',
@@ -96,6 +97,8 @@ export const notes = {
   'rebalances(box, worker)': '{worker} joins consumer group {box}, so {node} starts a rebalance',
   'assigns(box, consumers, partitions, generation)':
     'The rebalance completes: {node} assigns {partitions:partitions} to {consumers:consumers} in {box}',
+  'assignsSample(box, generation)':
+    'The rebalance completes: {node} assigns its partitions to the consumers in {box}',
   'sessionOver(worker, box, sessionUs)':
     '{node} removes {worker} from consumer group {box} after {sessionUs:ms} without a heartbeat',
   'polledTooLate(queue)': '{node} exceeds the maximum poll interval and loses its partitions of {queue}',
@@ -154,6 +157,8 @@ const ownWords = defineWords({
     'kafka sessions': '{node} checks for expired broker sessions',
     poll: 'The worker polls for jobs',
     renew: '{node} tries to acquire or renew the lease',
+    crowd: '{node} serves the requests whose turn has come, and updates its load',
+    partition: 'A partition is ready for its next sampled record',
     work: '{node} finishes its work on a request',
     check: '{node} runs its health checks',
   },

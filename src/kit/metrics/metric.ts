@@ -1,6 +1,7 @@
 // Metrics shared by all systems: their type, constructors, formatting and differences.
 
 import { milliseconds } from '../system/words.ts'
+import { formatEstimate, withEstimate } from '../util/estimate.ts'
 
 export interface Metric {
   /** Display name, such as "stale reads". */
@@ -15,6 +16,10 @@ export interface Metric {
   readonly kind?: 'p99' | 'errors' | 'lostWrites' | 'lostData' | 'hitRate'
   /** If the amount is a count out of a total, this is the total: the 5 in "3 of 5". */
   readonly of?: number
+  /** Set if the amount is a count in a sample: the estimate for all requests. */
+  readonly estimate?: number
+  /** True if the amount has been extrapolated from a sample. */
+  readonly isEstimate?: true
   /** True if the amount is still growing, because the measured request is still pending. */
   readonly isSoFar?: true
   /** Text shown when `amount` is null, such as "failed". Default: "none yet". */
@@ -54,10 +59,12 @@ export function percentile(values: readonly number[], at: number): number | null
 }
 
 /** Formats a metric's amount: "1,412 ms", "3 of 5", "97.4 %", "none yet". */
-export function metricText({ amount, unit, of, isSoFar, none = 'none yet' }: Metric): string {
+export function metricText(metric: Metric): string {
+  const { amount, of, estimate, isSoFar, none = 'none yet' } = metric
   if (amount === null) return none
-  const text = amountText(amount, unit)
-  if (of !== undefined) return `${text} of ${amountText(of, unit)}`
+  const text = amountText(amount, metric)
+  if (estimate !== undefined) return amount === 0 ? 'none in the sample' : withEstimate(text, estimate)
+  if (of !== undefined) return `${text} of ${amountText(of, metric)}`
   return isSoFar === true ? `${text} so far` : text
 }
 
@@ -66,14 +73,14 @@ export function metricDifference(here: Metric, there: Metric | undefined): strin
   if (there === undefined || here.amount === null || there.amount === null) return ''
   const difference = here.amount - there.amount
   if (difference === 0) return ''
-  return `${difference > 0 ? '+' : '\u2212'}${amountText(Math.abs(difference), here.unit)}`
+  return `${difference > 0 ? '+' : '\u2212'}${amountText(Math.abs(difference), here)}`
 }
 
-function amountText(amount: number, unit: Metric['unit']): string {
+function amountText(amount: number, { unit, isEstimate }: Metric): string {
   if (unit === 'us') return `${milliseconds(amount)} ms`
   if (unit === 'rowUs') return `${milliseconds(amount)} row-ms`
   if (unit === 'share') return `${formatDecimal(amount * 100, 1)} %`
-  return formatDecimal(amount, 2)
+  return isEstimate && amount >= 1 ? formatEstimate(amount) : formatDecimal(amount, 2)
 }
 
 function formatDecimal(value: number, decimals: number): string {

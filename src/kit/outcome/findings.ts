@@ -3,6 +3,7 @@
 
 import type { WorldView } from '../../engine/observer.ts'
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
+import { roundEstimate, withEstimate } from '../util/estimate.ts'
 import { type CauseCounts, countCause } from './causes.ts'
 import type { FlowOutcome, HarmStep } from './outcome.ts'
 import type { Traffic } from './traffic.ts'
@@ -38,6 +39,8 @@ export interface Incident extends EventRef {
   readonly dueUs?: number
   /** Set if this record also stands for later cases: those with the same reason, before the next intervention. */
   readonly streak?: Streak
+  /** If the count is that of a sample, the number of real cases behind each one. */
+  readonly weight?: number
 }
 
 interface Streak {
@@ -60,6 +63,16 @@ export interface Incidents {
   /** The incidents, one by one or as streaks. Default: `first` stands for all of them. */
   events?: readonly Incident[]
   steps?: readonly HarmStep[]
+  /** Set if `count` is that of a sample: the estimate for all requests. */
+  readonly estimate?: number
+  /** Set if the counts have been extrapolated from a sample. */
+  readonly isEstimate?: true
+}
+
+/** From `fromUs` on, one request in `factor` is simulated. */
+export interface SamplePeriod {
+  readonly fromUs: number
+  readonly factor: number
 }
 
 /** System-specific results. A system omits the fields that it does not measure, and they are reported as null. */
@@ -80,6 +93,8 @@ export interface Findings {
   readonly conflictingReads?: Incidents
   readonly details?: readonly Detail[]
   readonly flows?: readonly FlowOutcome[]
+  /** Omitted if every request has been simulated. */
+  readonly samplePeriods?: readonly SamplePeriod[]
 }
 
 export interface Detail {
@@ -108,6 +123,20 @@ export type OutcomeView<Truth, S extends SystemTypes = AnySystem> = Pick<
   'nowUs' | 'nodes' | 'history' | 'settings'
 > & {
   readonly truth: Truth
+}
+
+export function factorAt(periods: readonly SamplePeriod[], atUs: number): number {
+  return periods.findLast(({ fromUs }) => fromUs <= atUs)?.factor ?? 1
+}
+
+/** Formats a count of incidents. `estimate` is the real number behind it, if it is only a part of a sample's count. */
+export type DescribeCount = (count: number, estimate?: number) => string
+
+/** Makes a harm's text say whether its count is that of a sample, or an estimate. */
+export function qualifyCount(describe: (count: number) => string, incidents: Incidents): DescribeCount {
+  if (incidents.isEstimate) return (count) => `About ${describe(roundEstimate(count))}`
+  return (count, estimate = incidents.estimate) =>
+    estimate === undefined ? describe(count) : withEstimate(describe(count), estimate)
 }
 
 export function noIncidents(): Incidents {

@@ -3,9 +3,11 @@
 import type { World } from '../../engine/world.ts'
 import type { Sim } from '../system/sim.ts'
 import { pluralize } from '../system/words.ts'
+import { roundEstimate } from '../util/estimate.ts'
 import { formatThousands } from '../util/result.ts'
 import { type CauseCounts, countCause, sumCauses, summarizeCauses } from './causes.ts'
 import {
+  type DescribeCount,
   type Detail,
   type Findings,
   findLatestUs,
@@ -13,6 +15,7 @@ import {
   type Incidents,
   incidentsAt,
   type OutcomeView,
+  qualifyCount,
 } from './findings.ts'
 import { listTimedRequests } from './manualMode.ts'
 import { findOutageScope } from './outageScope.ts'
@@ -50,7 +53,7 @@ export type MeasuredDetail = Omit<Detail, 'harm'> & {
 export interface HarmRecord {
   readonly kind: string
   readonly incidents: Incidents
-  readonly describe: (count: number) => string
+  readonly describe: DescribeCount
 }
 
 export interface Assessment extends MeasuredOutcome {
@@ -162,19 +165,33 @@ function combine(
     details: Object.fromEntries((findings.details ?? []).map(({ id, value }) => [id, value])),
     harms,
     ...(findings.flows && { flows: findings.flows }),
+    ...describeSampling(findings),
   }
+}
+
+function describeSampling(findings: Findings): Pick<RunOutcome, 'sample' | 'estimates'> {
+  const sample = findings.samplePeriods?.at(-1)?.factor
+  if (sample === undefined) return {}
+  const estimates = [
+    ...DATA_HARMS.map((kind) => [kind, findings[kind]?.estimate]),
+    ...(findings.details ?? []).map(({ id, value, harm }) => [
+      id,
+      value === null ? undefined : harm?.estimate,
+    ]),
+  ]
+  return { sample, estimates: Object.fromEntries(estimates.filter(([, estimate]) => estimate !== undefined)) }
 }
 
 function listRecords(traffic: Traffic, findings: Findings, allStalls: readonly Silence[]): HarmRecord[] {
   const { succeeded, declined, errors, unknown = 0, overdue, slow, longestOutageUs } = traffic
   const { lostWrites, lossUnit, duplicateWrites, staleReads, conflictingReads, details = [] } = findings
-  const finished = succeeded + declined + errors.count
+  const finished = (errors.isEstimate ? roundEstimate : Number)(succeeded + declined + errors.count)
   const explain = (incidents: Incidents) => ({
     ...incidents,
     explanation: findings.outageExplanation ?? incidents.explanation,
   })
   const record = (kind: string, incidents: Incidents | undefined, describe: HarmRecord['describe']) =>
-    incidents?.count ? { kind, incidents, describe } : []
+    incidents?.count ? { kind, incidents, describe: qualifyCount(describe, incidents) } : []
   const stalls = allStalls.filter(({ isOtherHarm }) => !isOtherHarm)
   const stalled = stalls.map(({ request, fromUs }) => ({ ...request, dueUs: fromUs + STALL_MARGIN_US }))
   return [

@@ -46,6 +46,13 @@ export interface RunOutcome {
   readonly harms: readonly Harm[]
   /** The results of each request flow, in the design's order. Omitted if the design has no flows. */
   readonly flows?: readonly FlowOutcome[]
+  /**
+   * Set once the run has simulated only one request in so many: the factor in effect. Counts are then estimates of the
+   * real numbers, except those that have an entry in `estimates`.
+   */
+  readonly sample?: number
+  /** By field or detail id, the estimate for each count that is that of the sample, such as `lostWrites`. */
+  readonly estimates?: Readonly<Record<string, number>>
 }
 
 /** The requests that an outage hit. A field is omitted unless other requests were still served. */

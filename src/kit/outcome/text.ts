@@ -3,6 +3,7 @@
 import { joinWithAnd } from '../explain/obstacles.ts'
 import { count, duration, harm, type Metric, metricText, share } from '../metrics/metric.ts'
 import { milliseconds, pluralize } from '../system/words.ts'
+import { roundEstimate } from '../util/estimate.ts'
 import { formatThousands } from '../util/result.ts'
 import { formatDuration } from '../util/seconds.ts'
 import type { MeasuredOutcome } from './measure.ts'
@@ -27,14 +28,18 @@ export function describeHarm({ text, explanation }: Harm): string {
 /** Formats the request counts: "40 requests: 36 succeeded, 3 failed, 1 pending". */
 export function describeRequests(outcome: RunOutcome): string {
   const { appliedFailures } = outcome.details
-  const applied = appliedFailures ? `; ${pluralize(appliedFailures, 'failed request')} wrote data anyway` : ''
-  return formatCounts(outcome) + applied
+  const isEstimate = outcome.sample !== undefined && outcome.requests > 0
+  const round = isEstimate ? roundEstimate : Number
+  const applied = appliedFailures
+    ? `; ${pluralize(round(appliedFailures), 'failed request')} wrote data anyway`
+    : ''
+  return (isEstimate ? 'About ' : '') + formatCounts(outcome, round) + applied
 }
 
-function formatCounts(outcome: RunOutcome): string {
+function formatCounts(outcome: RunOutcome, round: (count: number) => number): string {
   const { requests, succeeded, failed, declined, declineReason, pending, unknown = 0 } = outcome
   if (requests === 0) return 'No client requests'
-  if (succeeded === requests) return `${pluralize(requests, 'request')} succeeded`
+  if (succeeded === requests) return `${pluralize(round(requests), 'request')} succeeded`
   const counts = {
     failed: failed - declined - unknown,
     'with an unknown outcome': unknown,
@@ -43,10 +48,10 @@ function formatCounts(outcome: RunOutcome): string {
   }
   const others = Object.entries(counts).filter(([, n]) => n > 0)
   const parts = [
-    `${formatThousands(succeeded)} succeeded`,
-    ...others.map(([label, n]) => `${formatThousands(n)} ${label}`),
+    `${formatThousands(round(succeeded))} succeeded`,
+    ...others.map(([label, n]) => `${formatThousands(round(n))} ${label}`),
   ]
-  return `${pluralize(requests, 'request')}: ${parts.join(', ')}`
+  return `${pluralize(round(requests), 'request')}: ${parts.join(', ')}`
 }
 
 /**
@@ -131,10 +136,10 @@ export function outcomeMetrics(measured: MeasuredOutcome): readonly Metric[] {
   const { outcome } = measured
   return [
     ...DATA_HARMS.flatMap((kind) =>
-      outcome[kind] === null ? [] : [harm(HARM_TITLES[kind]!, outcome[kind])],
+      outcome[kind] === null ? [] : [markSampled(harm(HARM_TITLES[kind]!, outcome[kind]), kind, outcome)],
     ),
     ...detailMetrics(measured),
-    count(SUCCEEDED_TITLE, outcome.succeeded, outcome.requests),
+    markSampled(count(SUCCEEDED_TITLE, outcome.succeeded, outcome.requests), 'succeeded', outcome),
     { ...share('error rate', outcome.errorRate), isBroken: Boolean(outcome.errorRate) },
     durationMs('p50 of successes', outcome.p50Ms),
     durationMs('p99 of successes', outcome.p99Ms),
@@ -142,13 +147,24 @@ export function outcomeMetrics(measured: MeasuredOutcome): readonly Metric[] {
   ]
 }
 
-export function detailMetrics({ details }: MeasuredOutcome): readonly Metric[] {
+export function detailMetrics({ details, outcome }: MeasuredOutcome): readonly Metric[] {
   return details
     .filter(({ value }) => value !== null)
     .map(({ id, title, value, harm: incidents }) => ({
-      ...(id.endsWith('Ms') ? durationMs(title, value) : count(title, value)),
+      ...(id.endsWith('Ms') ? durationMs(title, value) : markSampled(count(title, value), id, outcome)),
       isBroken: Boolean(incidents?.count),
     }))
+}
+
+/** Makes the metric of one of the outcome's counts say whether it is that of a sample, or an estimate. */
+export function markSampled(
+  metric: Metric,
+  id: string,
+  { estimates }: Pick<RunOutcome, 'estimates'>,
+): Metric {
+  if (estimates === undefined) return metric
+  const estimate = estimates[id]
+  return estimate === undefined ? { ...metric, isEstimate: true } : { ...metric, estimate }
 }
 
 function durationMs(title: string, ms: number | null): Metric {

@@ -1,6 +1,7 @@
 // The picture of a system of components under load. It has no positions: the figure computes the layout from the call
 // graph.
 
+import { pluralize } from '../system/words.ts'
 import type { PartValue } from './nodeParts.ts'
 
 export type BoxShape = 'users' | 'balancer' | 'service' | 'cache' | 'store' | 'queue' | 'scaler'
@@ -80,6 +81,8 @@ export interface FlowPicture {
   readonly flows?: readonly FlowStats[]
   /** The load in effect: of the whole design, and then of each flow that has any. */
   readonly loads?: readonly Load[]
+  /** Set in a sampled run: one request in this many is simulated. It is 1 if only the servers are a sample. */
+  readonly sample?: number
 }
 
 /** The amounts are at the design's full size, even if a slice of it is simulated. */
@@ -106,13 +109,15 @@ export interface FlowStats {
   /** Failures as a fraction of finished requests; 0 if none finished. */
   readonly errorRate: number
   readonly droppedPerS: number
-  /** Latency percentiles of confirmed requests; null if there were none. */
+  /** Latency percentiles of confirmed requests; null if there were none, or too few in the sample. */
   readonly p50Us: number | null
   readonly p99Us: number | null
+  /** Set if the sample has too few of the flow's requests for any of these figures to be shown. */
+  readonly isSparse?: true
 }
 
-export function hasNoResponses({ p99Us, errorRate }: FlowStats): boolean {
-  return p99Us === null && errorRate === 0
+export function hasNoResponses({ p50Us, errorRate }: FlowStats): boolean {
+  return p50Us === null && errorRate === 0
 }
 
 export interface FlowDatabase {
@@ -176,11 +181,18 @@ export interface StatusLine {
   readonly kind?: 'percentage' | 'calls' | 'detail' | BoxPicture['status']
 }
 
-/** One node. Nodes with the same `box` belong to one component and are drawn as a group. */
+/**
+ * One node. Nodes with the same `box` belong to one component and are drawn as a group. Its figures are those of one real
+ * server, even if it stands for several.
+ */
 export interface BoxPicture {
   readonly node: string
   readonly box: string
   readonly shape: BoxShape
+  /** The number of the design's servers or shards that the node stands for, unless it is 1. It need not be whole. */
+  readonly standsFor?: number
+  /** How many of those are running, if an autoscaler decides that. */
+  readonly running?: number
   /** `off` means that the autoscaler does not currently need this server, or that it is still starting. */
   readonly status: 'up' | 'crashed' | 'paused' | 'off'
   readonly workers: { readonly busy: number; readonly of: number } | null
@@ -266,6 +278,17 @@ export interface BoxPicture {
   readonly isStandby?: true
   /** For an autoscaler, the nodes that it starts and stops. */
   readonly scales?: readonly string[]
+}
+
+/** The number of real servers that a node stands for now. */
+export function weightOf({ running, standsFor = 1 }: BoxPicture): number {
+  return running ?? standsFor
+}
+
+/** "80 servers" or "25 shards". Null if the node stands only for itself. */
+export function describeWeight(box: BoxPicture): string | null {
+  const count = Math.round(weightOf(box))
+  return count > 1 ? pluralize(count, box.shape === 'store' ? 'shard' : 'server') : null
 }
 
 /** Why a caller sends no requests to a server. A `silent` server has not answered its database driver. */

@@ -7,7 +7,7 @@ import { modelOf } from '../figures/diagram/model.ts'
 import { wholeSpan } from '../figures/diagram/scale.ts'
 import { diagramSvg, drawSheet, SHEET, type Sheet, type SheetText } from '../figures/diagram/sheet.ts'
 import { lightCanvasTheme } from '../figures/shared/canvasTheme.ts'
-import { fetchSliceLabel } from '../state/hooks/useSliceLabel.ts'
+import { fetchScaleLabel } from '../state/hooks/useScaleLabel.ts'
 import { linkHere } from '../state/openLink.ts'
 import { fillColumns, getCachedColumns } from '../state/runColumns.ts'
 import { findOpenTab } from '../state/tabs.ts'
@@ -73,7 +73,7 @@ async function buildSheet(workspace: Workspace): Promise<Sheet> {
 async function buildSheetText(workspace: Workspace, rows: number): Promise<SheetText> {
   const { scenario, seed, sim, frame, story } = workspace.lab.getState()
   const broken = sim.rules.filter(({ id }) => frame.brokenRules.includes(id)).map(({ title }) => title)
-  const system = (await fetchSliceLabel(workspace.lab)) ?? sim.title
+  const system = (await fetchScaleLabel(workspace.lab)) ?? sim.title
   return {
     title: scenario.title,
     about: `${system} · seed ${seed} · ${formatGroupedInteger(rows)} events · at ${formatSimTime(frame.atUs)}`,

@@ -7,6 +7,7 @@ import {
   incidentsAt,
   type OutcomeView,
   pluralize,
+  roundEstimate,
 } from '../../../../src/kit/index.ts'
 import { isQueue } from '../../model/roles.ts'
 import type { LoadSystem, NodeView } from '../../system.ts'
@@ -15,6 +16,7 @@ import type { QueuedJob } from '../ledger/copies.ts'
 import type { UnprocessedJobs } from '../ledger/losses.ts'
 import type { Audited } from '../ledger/partitions.ts'
 import type { Truth } from '../observer/observer.ts'
+import { sampleOfRun, toRealIncidents } from '../sampling.ts'
 import { explainShortage, isSaturated } from './shortage.ts'
 import {
   explainPoisonJob,
@@ -32,35 +34,40 @@ type Readers = readonly (readonly Subscription[])[]
 const DRAINED_SHARE = 0.1
 export const OLD_JOB_TEXT = `${OLD_JOB_US / 1_000_000} s`
 
-export function backlog({ nodes, nowUs }: View, { backlogs }: Audited, jobs: UnprocessedJobs): Detail[] {
+export function backlog(
+  { nodes, nowUs, truth }: View,
+  { backlogs }: Audited,
+  jobs: UnprocessedJobs,
+): Detail[] {
   const limitsUs = nodes.map((node) => (isQueue(node) ? findWaitLimitUs(node, nodes) : 0))
   const old = jobs.waiting.filter(({ accepted: { node, atUs } }) => nowUs - atUs > limitsUs[node]!)
   const late = backlogs.flatMap((each) => [...each.late.values()])
+  const waiting = jobs.waiting.length * sampleOfRun(nodes)
   const level = {
     id: 'backlog',
     title: 'job backlog',
-    value: nodes.some(isQueue) ? jobs.waiting.length : null,
+    value: nodes.some(isQueue) ? waiting : null,
   }
   const subscriptions = old.length > 0 ? listSubscriptions(nodes) : []
   const readers = nodes.map((node) => listReaders(subscriptions, node))
   const count = late.reduce((sum, { streak }) => sum + streak!.count, old.length)
-  const peak =
-    count === 0 ? 0 : Math.max(jobs.waiting.length, findPeakBacklog(backlogs, [...jobs.dead, ...jobs.gone]))
+  const toIncidents = (job: QueuedJob) => toIncident(job, { nodes, nowUs }, limitsUs, readers, old.length)
+  const incidents = toRealIncidents({ ...incidentsAt([...late, ...old.map(toIncidents)]), count }, truth)
+  // The peak is among the late jobs, so it takes their mean sample factor.
+  const findPeak = () => (findPeakBacklog(backlogs, [...jobs.dead, ...jobs.gone]) * incidents.count) / count
+  const peak = count === 0 ? 0 : Math.max(waiting, Math.round(findPeak()))
+  const round = incidents.isEstimate ? roundEstimate : Number
   const perGroup = old.some(({ group }) => group !== old[0]!.group) ? ', counted per consumer group' : ''
   const harm = {
-    ...incidentsAt([
-      ...late,
-      ...old.map((job) => toIncident(job, { nodes, nowUs }, limitsUs, readers, old.length)),
-    ]),
-    count,
+    ...incidents,
     title: `jobs that waited over ${OLD_JOB_TEXT}`,
     describe: (n: number) =>
       `${pluralize(n, 'accepted job')} unprocessed for more than ${OLD_JOB_TEXT}${perGroup}`,
     explanation: explainStalledJobs(nodes, old, readers),
     now:
-      old.length === 0 && jobs.waiting.length <= DRAINED_SHARE * peak
-        ? { text: `The backlog peaked at ${formatThousands(peak)} and has drained`, isOver: true }
-        : { text: `The backlog is ${pluralize(jobs.waiting.length, 'job')}`, isOver: false },
+      old.length === 0 && waiting <= DRAINED_SHARE * peak
+        ? { text: `The backlog peaked at ${formatThousands(round(peak))} and has drained`, isOver: true }
+        : { text: `The backlog is ${pluralize(round(waiting), 'job')}`, isOver: false },
   }
   return [
     { ...level, harm },

@@ -4,11 +4,14 @@ import { boxPlan } from '../../../../src/design/plan.ts'
 import { formatSeconds } from '../../../../src/kit/index.ts'
 import { POLL_US } from '../../model/queues/messages.ts'
 import { activeJobCount } from '../../model/servers/jobs.ts'
+import { busyThreadCount } from '../../model/servers/service.ts'
 import type { NodeView } from '../../system.ts'
 import type { GroupLag } from './lag.ts'
 import type { Subscription } from './stalls.ts'
 
 const HOT_PARTITION_SHARE = 0.7
+/** A crowd's use of its slots is an estimated mean, which stays just short of all of them. */
+const BUSY_CROWD_SHARE = 0.9
 
 /** `lag` is undefined for a queue. */
 export function explainShortage({ source, group, workers }: Subscription, lag: GroupLag | undefined): string {
@@ -34,10 +37,10 @@ export function isSaturated({ workers }: Subscription): boolean {
 }
 
 function isBusy(worker: NodeView<'worker'>): boolean {
-  const { threads } = boxPlan(worker)
+  const plan = boxPlan(worker)
   const { memory } = worker
-  return (
-    memory !== null &&
-    (memory.workers.idle.length === 0 || (threads > 0 && activeJobCount(memory.jobs) >= threads))
-  )
+  if (memory === null) return false
+  const share = memory.crowd === undefined ? 1 : BUSY_CROWD_SHARE
+  const hasWorker = memory.crowd ? memory.workers.busy < share * plan.workers : memory.workers.idle.length > 0
+  return !hasWorker || (plan.threads > 0 && busyThreadCount(memory, plan) >= share * plan.threads)
 }

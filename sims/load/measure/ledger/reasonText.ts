@@ -10,8 +10,9 @@ import { clusterOf } from '../../model/kafka/status.ts'
 import type { Cause, Resource } from '../../model/requests/causes.ts'
 import { REASONS } from '../../model/requests/failureWords.ts'
 import { isKafka, isReplicated, isServer } from '../../model/roles.ts'
+import { serversBehind } from '../../model/sampling/weight.ts'
 import { activeJobCount } from '../../model/servers/jobs.ts'
-import type { ServiceMemory } from '../../model/servers/service.ts'
+import { queuedRequestCount, type ServiceMemory } from '../../model/servers/service.ts'
 import { lengthOf } from '../../model/structures/fifo.ts'
 import type { NodeView, ServerName, WorldView } from '../../system.ts'
 import type { Truth } from '../observer/observer.ts'
@@ -103,8 +104,8 @@ export function describeQueue(
     isServer(each) &&
     boxPlan(each).box === plan.box &&
     each.memory !== null &&
-    lengthOf(each.memory.queue) > 0
-  const isShared = view.nodes.some(isQueueing)
+    lengthOf(each.memory.queue) + queuedRequestCount(each.memory) > 0
+  const isShared = serversBehind(server, server.memory) > 1 || view.nodes.some(isQueueing)
   const owned = `${isShared ? '' : 'its '}${pluralize(plan[resource], resource.slice(0, -1))}${isShared ? ' per server' : ''}`
   const awaited = resource === 'threads' && findAwaited(server.memory)
   const name = isShared ? plan.box : server.id

@@ -2,11 +2,12 @@
 // admitted request and drains at the configured rate. A level above the burst size means that too many requests were
 // admitted in some interval. Servers that share a limit also share a bucket.
 
-import type { LimiterKind } from '../../../../src/design/plan.ts'
+import { boxPlan, type LimiterKind } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
 import { MS } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import type { Limits } from '../../model/limits/limits.ts'
+import type { NodeView } from '../../system.ts'
 
 export interface Level {
   /** The node that admitted the latest request. The limiter is reset if this node crashes. */
@@ -57,6 +58,18 @@ export function raiseLevel(
   levels[whose] = { node, kind, level, limit, burst, atUs }
   // Allow one extra request at the boundary of an interval.
   return level > burst + 1.000001 ? { count: Math.ceil(level - burst), limit, burst } : null
+}
+
+/** A sampled run enforces a scaled rule. The real one is the node's own, or that of the gateways that count on it. */
+export function toRealExcess(excess: Excess, node: NodeView, nodes: readonly NodeView[]): Excess {
+  const own = boxPlan(node)
+  const rule = own.limit > 0 ? own : nodes.map(boxPlan).find(({ calls }) => calls[own.box]?.counts)
+  if (own.sample === undefined || rule === undefined) return excess
+  return {
+    count: Math.ceil((excess.count * rule.limit) / excess.limit),
+    limit: rule.limit,
+    burst: rule.burst,
+  }
 }
 
 export function resetLevels(levels: Record<string, Level>, node: NodeId): void {

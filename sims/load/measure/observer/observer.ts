@@ -6,6 +6,7 @@ import { activeCallsOf, type Call, MAX_TOKENS, MILLITOKENS_PER_TOKEN } from '../
 import { type Hop, hopsIn } from '../../model/calls/hops.ts'
 import { NO_FLOW } from '../../model/requests/requestMetadata.ts'
 import { isQueue, isServer, isStateless } from '../../model/roles.ts'
+import { sampleOf } from '../../model/sampling/weight.ts'
 import { activeJobCount } from '../../model/servers/jobs.ts'
 import { activeRequestCount, queuedRequestCount } from '../../model/servers/service.ts'
 import type { NodeView, Observer, Report, ServerName, WorldView } from '../../system.ts'
@@ -13,9 +14,10 @@ import { estimateHistoryBytes } from '../invariants/history.ts'
 import { hasDisasterSince } from '../ledger/disasters.ts'
 import { estimateBytes } from '../ledger/entries.ts'
 import { emptyLedger, type Ledger, updateLedger } from '../ledger/ledger.ts'
+import { countServers, type Period, trackSample } from '../sampling.ts'
 import { checkFreshness, emptyFreshness, type Freshness } from './freshness.ts'
 import { checkJobs, checkOrphans, emptyObservedJobs, type ObservedJobs } from './jobs.ts'
-import { type Level, raiseLevel, resetLevels } from './levels.ts'
+import { type Level, raiseLevel, resetLevels, toRealExcess } from './levels.ts'
 import { checkRecovery, initialRecovery, type Recovery } from './recovery.ts'
 import { afterScaler, type ObservedScaler } from './scaling.ts'
 
@@ -49,6 +51,7 @@ export interface Truth {
   readonly jobs: ObservedJobs
   readonly keys: Freshness
   readonly scalers: Record<string, ObservedScaler>
+  samplePeriods: readonly Period[]
 }
 
 export const observer: Observer = {
@@ -62,6 +65,7 @@ export const observer: Observer = {
     jobs: emptyObservedJobs(),
     keys: emptyFreshness(),
     scalers: {},
+    samplePeriods: [],
   }),
 
   join(truth, nodes) {
@@ -76,6 +80,7 @@ export const observer: Observer = {
 
   after(truth, world, index, report) {
     const node = world.nodes[index]!
+    if (node.process === 'users') trackSample(truth, node, world.nowUs)
     updateLedger(truth.ledger, world, index)
     const holdsData = !isStateless(node) && node.process !== 'users'
     if (holdsData) checkJobs(truth.jobs, truth.ledger.entries, world, index, report)
@@ -97,12 +102,12 @@ export const observer: Observer = {
       const { busyUs } = node.memory!.workers
       truth.busyUs[index]! += busyUs - seen.busyUs
       seen.busyUs = busyUs
-      afterServer(truth, seen, node, report)
+      afterServer(truth, seen, world, node, report)
     }
     const { calls } = node.memory
     if (calls.length === 0) return
     const plans = hopsIn(node, NO_FLOW)
-    for (let i = 0; i < calls.length; i++) afterCall(seen, world, node.id, calls[i]!, plans[i]!, report)
+    for (let i = 0; i < calls.length; i++) afterCall(seen, world, node, calls[i]!, plans[i]!, report)
   },
 }
 
@@ -126,35 +131,53 @@ function requestsOf(node: NodeView): number {
   return isServer(node) ? node.memory!.came - (node.memory!.lease?.calls ?? 0) : 0
 }
 
+function toReal(node: NodeView, first: number, second: number): [number, number] {
+  return [first * sampleOf(node), second * sampleOf(node)]
+}
+
 function afterUsers(truth: Truth, world: WorldView, node: NodeView<'users'>, report: Report): void {
   const memory = node.memory!
   const { wanted, inTime, failed, jobs } = memory
   const known = inTime + failed + activeJobCount(jobs)
-  if (known !== wanted) report.violate('accounted', node.id, wanted, known)
+  if (known !== wanted) report.violate('accounted', node.id, ...toReal(node, wanted, known))
   truth.recovery[node.id] ??= initialRecovery(world)
   const failure = checkRecovery(truth.recovery[node.id]!, world, node, truth.levels)
   // Healing faults does not bring back a table.
   if (failure !== null && !hasDisasterSince(truth.ledger.disasters, world.disturbedUs))
-    report.violate('comesBack', failure.afterS, failure.inTime, failure.wanted, node.id)
+    report.violate('comesBack', failure.afterS, ...toReal(node, failure.inTime, failure.wanted), node.id)
 }
 
-function afterServer(truth: Truth, seen: ObservedServer, node: NodeView<ServerName>, report: Report): void {
+function afterServer(
+  truth: Truth,
+  seen: ObservedServer,
+  world: WorldView,
+  node: NodeView<ServerName>,
+  report: Report,
+): void {
   const memory = node.memory!
   const { came, served, refused, failed, expired } = memory
   const known = served + refused + failed + expired + activeRequestCount(memory)
-  if (known !== came) report.violate('accounted', node.id, came, known)
+  if (known !== came) report.violate('accounted', node.id, ...toReal(node, came, known))
   const { places } = boxPlan(node)
   const waiting = queuedRequestCount(memory)
   if (places > seen.places) seen.places = places
   if (waiting > seen.places) report.violate('boundKept', node.id, waiting, places)
-  if (memory.limits.passed !== seen.passed) checkLimits(truth, seen, node, report)
+  if (memory.limits.passed !== seen.passed) checkLimits(truth, seen, world, node, report)
 }
 
-function checkLimits(truth: Truth, seen: ObservedServer, node: NodeView<ServerName>, report: Report): void {
+function checkLimits(
+  truth: Truth,
+  seen: ObservedServer,
+  world: WorldView,
+  node: NodeView<ServerName>,
+  report: Report,
+): void {
   const { limits } = node.memory!
   for (const whose of limits.batch.slice(seen.passed - limits.passed)) {
     const excess = raiseLevel(truth.levels, node.id, limits, whose)
-    if (excess !== null) report.violate('limitKept', whose, excess.count, excess.limit, excess.burst)
+    if (excess === null) continue
+    const { count, limit, burst } = toRealExcess(excess, node, world.nodes)
+    report.violate('limitKept', whose, count, limit, burst)
   }
   seen.passed = limits.passed
 }
@@ -162,23 +185,24 @@ function checkLimits(truth: Truth, seen: ObservedServer, node: NodeView<ServerNa
 function afterCall(
   seen: ObservedServer,
   world: WorldView,
-  id: NodeId,
+  node: NodeView,
   call: Call,
   plan: Hop,
   report: Report,
 ): void {
+  const { id } = node
   const active = activeCallsOf(call)
   const size = plan.pool || active
   if (size > seen.pools[plan.call]!) seen.pools[plan.call] = size
   if (active > seen.pools[plan.call]!) report.violate('poolKept', id, call.box, active, plan.pool)
-  if (call.again > 0) checkBudget(seen, id, call, plan, report)
+  if (call.again > 0) checkBudget(seen, node, call, plan, report)
   if (plan.breakAt > 0) checkProbes(id, call, plan, report)
   if (call.usable.length === 0) checkNoneIsUp(world, id, plan, report)
 }
 
 function checkBudget(
   { freeRetries }: ObservedServer,
-  id: NodeId,
+  node: NodeView,
   { box, again, earned }: Call,
   plan: Hop,
   report: Report,
@@ -186,7 +210,7 @@ function checkBudget(
   const paid = MAX_TOKENS + Math.floor(earned / MILLITOKENS_PER_TOKEN)
   if (plan.isUnbudgeted) freeRetries[plan.call] = again
   else if (again - freeRetries[plan.call]! > paid && !plan.triesNextServer)
-    report.violate('budgetKept', id, box, again, paid)
+    report.violate('budgetKept', node.id, box, ...toReal(node, again, paid))
 }
 
 function checkProbes(id: NodeId, { box, breakers }: Call, plan: Hop, report: Report): void {
@@ -200,5 +224,5 @@ function checkProbes(id: NodeId, { box, breakers }: Call, plan: Hop, report: Rep
  */
 function checkNoneIsUp({ nodes }: WorldView, id: NodeId, { box, cache, to }: Hop, report: Report): void {
   if (cache === undefined && nodes.some((node) => node.up && to.includes(node.id)))
-    report.violate('someServe', id, box, to.length)
+    report.violate('someServe', id, box, countServers(nodes, to))
 }

@@ -5,7 +5,7 @@ import { MS, type NodeState } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import type { Ctx, Process } from '../../system.ts'
 import type { LoadCtx } from '../calls/callState.ts'
-import { crowdWeightOf } from '../sampling/weight.ts'
+import { crowdWeightOf, sampleOf } from '../sampling/weight.ts'
 import { balancer, type ServiceMemory } from '../servers/service.ts'
 import type { BackupMessage, BackupUpload } from './messages.ts'
 import { storagePlan } from './plan.ts'
@@ -161,7 +161,7 @@ function onUpload({ disk, memory }: State, shard: string, upload: BackupUpload, 
   }
   const rowCount = countRows(base)
   saveBackup(shard, { base, rowCount, snapshotUs: asOfUs, writes: [], ...stamp }, ctx)
-  ctx.note('snapshots', rowCount, position)
+  ctx.note('snapshots', Math.round(rowCount * crowdWeightOf(ctx, null)), position)
 }
 
 /** Returns the archive with the segment's new writes, or null if the segment does not continue it. Segments can overlap. */
@@ -195,7 +195,7 @@ function startRestore({ backups }: StorageDisk, ctx: StorageCtx): void {
     totals.rows += rowCount
     totals.writes += writes.length
   }
-  ctx.note('restoreStarts', totals.rows, totals.writes)
+  ctx.note('restoreStarts', totals.rows * sampleOf(ctx), totals.writes * sampleOf(ctx))
 }
 
 /** Returns the time until the restore needs attention again. */

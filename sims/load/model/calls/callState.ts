@@ -191,7 +191,8 @@ export function refreshUsableServers(call: Call, plan: CallPlan, ctx: LoadCtx): 
   const { panic, to } = plan
   const before = call.usable.length
   call.usable = preferLocal(usableOf(call.servers, panic, ctx.broken.trustsChecks === true), plan)
-  if (call.usable.length !== before) ctx.note('usable', call.usable.length, to.length)
+  if (call.usable.length === before) return
+  ctx.note(ctx.plan.sample === undefined ? 'usable' : 'usableSample', call.usable.length, to.length)
 }
 
 export function preferLocal(usable: number[], { local, to }: CallPlan): number[] {

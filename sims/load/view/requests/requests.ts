@@ -20,6 +20,7 @@ import type {
   TimeShare,
 } from '../../../../src/kit/pictures/requestPicture.ts'
 import { S } from '../../../../src/kit/util/time.ts'
+import { hasSamplesFor, sampleOfRun } from '../../measure/sampling.ts'
 import { REASONS } from '../../model/requests/failureWords.ts'
 import { NO_FLOW } from '../../model/requests/requestMetadata.ts'
 import { listFlows } from '../../model/users/flows.ts'
@@ -79,14 +80,18 @@ export const requests: Requests<LoadSystem> = {
 function measureComponents({ view }: RequestQueryContext, ended: readonly Request[]): Record<string, number> {
   const owners = new Map(view.nodes.map((node) => [node.id, boxPlan(node).box]))
   const served = ended.flatMap(({ hops }) => hops).filter(({ arrivedUs }) => arrivedUs !== null)
+  const isSampled = sampleOfRun(view.nodes) > 1
+  const byComponent = [...group(served, ({ node }) => owners.get(node)!)]
   return Object.fromEntries(
-    [...group(served, ({ node }) => owners.get(node)!)].map(([name, hops]) => [
-      name,
-      percentile(
-        hops.map(({ answer, goneUs, arrivedUs }) => (answer?.sentUs ?? goneUs ?? view.nowUs) - arrivedUs!),
-        0.99,
-      )!,
-    ]),
+    byComponent
+      .filter(([, hops]) => hasSamplesFor(0.99, hops.length, isSampled))
+      .map(([name, hops]) => [
+        name,
+        percentile(
+          hops.map(({ answer, goneUs, arrivedUs }) => (answer?.sentUs ?? goneUs ?? view.nowUs) - arrivedUs!),
+          0.99,
+        )!,
+      ]),
   )
 }
 

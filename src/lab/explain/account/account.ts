@@ -27,6 +27,7 @@ import {
 } from './example.ts'
 import {
   type Case,
+  estimateCases,
   findCommonCase,
   groupByPeriod,
   type HarmGroup,
@@ -79,7 +80,8 @@ export class AccountBuilder {
     const groups = listTopics(assessment).map((topic) => groupByPeriod(topic, periods, rowAt))
     const status = system.hooks.status?.(world) ?? null
     const now = describeClientsNow(recording, world, assessment.outages)
-    const impacts = actions.map((action) => describeImpact(action, world))
+    const { sample } = assessment.outcome
+    const impacts = actions.map((action) => describeImpact(action, world, sample !== undefined))
     const { violations } = world
 
     // What follows a timer that the user fired is news, even if the same has happened before.
@@ -112,7 +114,13 @@ export class AccountBuilder {
     const faultRows = actions.flatMap(({ type, firstRow }) => (type === 'fault' ? firstRow : []))
     return {
       untilUs: us,
-      summary: summarize(this.findWorst(violations, groups, faultRows, us), status, now),
+      ...(sample && { sample }),
+      summary: summarize(
+        this.findWorst(violations, groups, faultRows, us),
+        status,
+        now,
+        sample !== undefined,
+      ),
       actions: actions.map((action, i) => ({
         ...this.toActionLine(action),
         ...(impacts[i] && { impact: impacts[i] }),
@@ -224,7 +232,7 @@ export class AccountBuilder {
       kind: 'count',
       tone: 'harm',
       topic: topic.id,
-      text: topic.describe(count),
+      text: topic.describe(count, estimateCases(group.cases)),
       row,
       atUs,
       count,
@@ -327,7 +335,11 @@ export class AccountBuilder {
   }
 }
 
-function describeImpact({ interventions }: Action, { faultImpacts }: World): string | undefined {
+function describeImpact(
+  { interventions }: Action,
+  { faultImpacts }: World,
+  isSampled: boolean,
+): string | undefined {
   const faults = interventions.filter(
     ({ id, do: { kind } }) => PERSISTENT.has(kind) && kind !== 'degrade' && faultImpacts[id],
   )
@@ -335,7 +347,7 @@ function describeImpact({ interventions }: Action, { faultImpacts }: World): str
   const sum = (what: 'messages' | 'writes' | 'readings') =>
     faults.reduce((total, { id }) => total + (faultImpacts[id]![what] ?? 0), 0)
   const impact = { messages: sum('messages'), writes: sum('writes'), readings: sum('readings'), timers: 0 }
-  return Object.values(impact).some(Boolean) ? effectText(faults[0]!.do, impact) : undefined
+  return Object.values(impact).some(Boolean) ? effectText(faults[0]!.do, impact, isSampled) : undefined
 }
 
 /** A busy client queues a request, so its operation can start later, among those of the workload. */

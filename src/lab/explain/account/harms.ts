@@ -1,7 +1,7 @@
 // Sorts the incidents behind the outcome into topics, and counts them by period.
 
 import { greatest, group, max, sum } from 'd3-array'
-import type { Incident } from '../../../kit/outcome/findings.ts'
+import { type DescribeCount, type Incident, qualifyCount } from '../../../kit/outcome/findings.ts'
 import type { Assessment, HarmRecord } from '../../../kit/outcome/measure.ts'
 import { HARM_TITLES } from '../../../kit/outcome/text.ts'
 import { pluralize } from '../../../kit/system/words.ts'
@@ -14,7 +14,7 @@ export interface Topic {
   readonly count: number
   readonly cases: readonly Case[]
   readonly explanation: string | null
-  readonly describe: (count: number) => string
+  readonly describe: DescribeCount
   readonly now: Summary['now']
 }
 
@@ -46,6 +46,7 @@ export function listTopics({ records, details, outcome }: Assessment): Topic[] {
   const groups = group(records, ({ kind }) => (kind === 'overdue' ? 'slow' : kind))
   return [...groups].map(([id, same]) => {
     const { incidents, describe } = same[0]!
+    const own = REQUEST_HARMS[id]
     const detail = details.find((each) => each.id === id)
     return {
       id,
@@ -55,7 +56,7 @@ export function listTopics({ records, details, outcome }: Assessment): Topic[] {
       explanation: incidents.explanation,
       describe,
       now: detail?.harm?.now ?? null,
-      ...REQUEST_HARMS[id],
+      ...(own && { title: own.title, describe: qualifyCount(own.describe, incidents) }),
       // A write that timed out may have taken effect.
       ...(id === 'errors' &&
         outcome.unknown && { describe: (n: number) => `${pluralize(n, 'request')} failed or timed out` }),
@@ -94,6 +95,11 @@ export function groupByPeriod(
 export function momentOf(each: Case, rowAt: (us: number) => number): Moment {
   const atUs = dateOf(each)
   return { row: each.dueUs === undefined ? each.row : rowAt(atUs), atUs }
+}
+
+/** The real number behind these cases, or undefined unless they are those of a sample. */
+export function estimateCases(cases: readonly Case[]): number | undefined {
+  return cases[0]?.weight === undefined ? undefined : sum(cases, ({ count, weight }) => count * weight!)
 }
 
 /** The first of the cases that share the most common recorded reason, if any has one. */

@@ -8,6 +8,8 @@ import type { RequestRef } from '../../../kit/pictures/requestPicture.ts'
 export interface Account {
   /** The account covers the run up to this time. */
   readonly untilUs: number
+  /** As in the outcome. A line's `repeats` and an action's `impact` are then those of the sample. */
+  readonly sample?: number
   readonly summary: Summary
   readonly actions: readonly ActionAccount[]
   /** The harms before the first fault. Absent if there are none. */
@@ -133,6 +135,11 @@ export const NO_HARM: Summary = {
   reason: null,
   now: null,
   example: null,
+}
+
+export const NO_SAMPLED_HARM: Summary = {
+  ...NO_HARM,
+  result: { text: 'No harm in the sample so far', topic: null },
 }
 
 export function isAction(line: ActionAccount | Consequence): line is ActionAccount {

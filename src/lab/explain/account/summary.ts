@@ -2,7 +2,7 @@
 
 import type { Status } from '../../../kit/account/hooks.ts'
 import type { Example } from './example.ts'
-import { type Moment, NO_HARM, type Reason, type Summary, VIOLATION } from './picture.ts'
+import { type Moment, NO_HARM, NO_SAMPLED_HARM, type Reason, type Summary, VIOLATION } from './picture.ts'
 
 const MAX_WORDS = 40
 const SOME_SUCCEED = { text: 'Some requests still succeed', isOver: false }
@@ -15,8 +15,14 @@ export interface Worst extends Moment, Pick<Example, 'reason' | 'request'> {
   readonly isRecurring?: boolean
 }
 
-export function summarize(worst: Worst | null, status: Status | null, clients: Summary['now']): Summary {
-  if (worst === null) return { ...NO_HARM, reason: status && toReason(status), now: clients }
+export function summarize(
+  worst: Worst | null,
+  status: Status | null,
+  clients: Summary['now'],
+  isSampled = false,
+): Summary {
+  if (worst === null)
+    return { ...(isSampled ? NO_SAMPLED_HARM : NO_HARM), reason: status && toReason(status), now: clients }
   // Clients can be served while a harm that they do not wait for goes on.
   const now = clients?.isOver ? (worst.now ?? { ...clients, isOver: !worst.isRecurring }) : clients
   const { topic, text, row, atUs, request } = worst

@@ -22,17 +22,18 @@ export function formatAccount(account: Account): readonly string[] {
   return [
     `  ${formatSummary(summary)}`,
     '',
-    ...selectLines(account).flatMap(formatLine),
+    ...selectLines(account).flatMap((line) => formatLine(line, account.sample !== undefined)),
     ...(reruns?.rows.length ? ['', ...formatTable(reruns)] : []),
   ]
 }
 
-function formatLine(line: ActionAccount | Consequence): readonly string[] {
+function formatLine(line: ActionAccount | Consequence, isSampled: boolean): readonly string[] {
   const time = `${milliseconds(line.atUs)} ms`.padStart(TIME_WIDTH)
   if (isAction(line)) return [`${time}  ${line.text}${line.impact ? ` (${line.impact})` : ''}`]
   const { text, repeats, until, mechanism, explanation } = line
   const more =
-    until && ` (${formatThousands(repeats! - 1)} more like it, until ${milliseconds(until.atUs)} ms)`
+    until &&
+    ` (${formatThousands(repeats! - 1)} more like it${isSampled ? ' in the sample' : ''}, until ${milliseconds(until.atUs)} ms)`
   const details = [mechanism?.split('\n') ?? [], explanation ?? []].flat()
   return [
     `${time}    ${text}${more ?? ''}`,

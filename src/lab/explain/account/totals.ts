@@ -34,7 +34,7 @@ export interface Measured {
 
 export function measureTotals(sim: Sim, world: World, firstFaultUs: number): Measured {
   const assessment = assessOutcome(sim, world)
-  const { outageMs, p50Ms } = assessment.outcome
+  const { outageMs, p50Ms, estimates = {} } = assessment.outcome
   const cases = world.violations.map(({ row, atUs }) => ({ row, atUs, count: 1 }))
   const violations = { id: VIOLATION, title: 'violations', count: cases.length, cases }
   const topics = [violations, ...listTopics(assessment)].filter(({ count }) => count > 0)
@@ -53,7 +53,10 @@ export function measureTotals(sim: Sim, world: World, firstFaultUs: number): Mea
       ),
       outageMs: findLongestOutage(assessment.outages, firstFaultUs)?.durationMs ?? 0,
     },
-    harms: topics.map(({ id, title }) => ({ topic: id, title })),
+    harms: topics.map(({ id, title }) => ({
+      topic: id,
+      title: id in estimates ? `${title} in the sample` : title,
+    })),
   }
 }
 

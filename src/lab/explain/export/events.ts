@@ -1,11 +1,13 @@
 // Exports the trace as JSON Lines: one object per event, with machine-readable codes and a human-readable sentence.
 
 import type { Trace } from '../../../engine/trace.ts'
+import { factorAt } from '../../../kit/outcome/findings.ts'
 import type { ExportSource } from '../../run/recording/exportSource.ts'
 import { type NarrationContext, narrate } from '../../run/words/narrate.ts'
 
-export function* eventLines({ narrated }: ExportSource): Generator<string> {
-  for (const event of eventsOf(narrated)) yield JSON.stringify(event)
+export function* eventLines({ narrated, samplePeriods }: ExportSource): Generator<string> {
+  for (const event of eventsOf(narrated))
+    yield JSON.stringify({ ...event, sample: samplePeriods && factorAt(samplePeriods, event.atUs) })
 }
 
 export function eventsOf(narrated: NarrationContext) {

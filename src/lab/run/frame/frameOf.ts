@@ -86,6 +86,7 @@ export function frameOf(source: FrameSource): Frame {
       : stageOf(source, bare, wrong, manual)),
     ...(manual && { flights: [] }),
   }
+  const clients = source.brief ?? measureOutcome(sim, world)
   const map = mapOf(source.scenario, cluster.nodes)
   return {
     row,
@@ -115,8 +116,8 @@ export function frameOf(source: FrameSource): Frame {
     ...(source.brief === null ? detailsOf(source, view, picture, wrong) : NO_DETAILS),
     now: row < 0 ? null : applyLabels(source, narrate(narrated, row)),
     changes,
-    faults: applyLabels(source, chipsOf(source)),
-    clients: applyLabels(source, source.brief ?? measureOutcome(sim, world)),
+    faults: applyLabels(source, chipsOf(source, clients.outcome.sample !== undefined)),
+    clients: applyLabels(source, clients),
     clientStatus:
       groupStatusesOf(sim, world, timeline.samples) ?? clientStatusOf(sim, world, cluster.nodes, wrong),
     hasTransactions: picture.transactions !== undefined,
@@ -269,17 +270,14 @@ function lanesAt(chronicle: Chronicle, row: number, isServer: ReadonlySet<string
   }))
 }
 
-function chipsOf({
-  world,
-  timeline,
-  scenario,
-  endUs,
-  narrated: { interventionOf },
-}: FrameSource): FaultChip[] {
+function chipsOf(
+  { world, timeline, scenario, endUs, narrated: { interventionOf } }: FrameSource,
+  isSampled: boolean,
+): FaultChip[] {
   const isPartial = timeline.endUs < Math.min(endUs, scenario.durationUs)
   return world.faults.map(({ id, sinceUs, command }) => {
     const receipt = { ...(world.faultImpacts[id] ?? { messages: 0, timers: 0, writes: 0 }) }
-    const now = effectText(command, receipt)
+    const now = effectText(command, receipt, isSampled)
     // If the fault may have an effect later in the run, label it "no effect yet" instead of saying that it has no
     // effect.
     const later = effectText(command, timeline.end.faultImpacts[id] ?? receipt)

@@ -2,6 +2,7 @@
 
 import type { RunDocument } from '../../../document/document.ts'
 import type { Intervention, Operation } from '../../../kit/engineTypes.ts'
+import type { SamplePeriod } from '../../../kit/outcome/findings.ts'
 import type { NarrationContext } from '../words/narrate.ts'
 
 export interface ExportSource {
@@ -10,4 +11,6 @@ export interface ExportSource {
   readonly history: readonly Operation[]
   readonly interventions: readonly Intervention[]
   readonly endUs: number
+  /** Omitted if every request was simulated. */
+  readonly samplePeriods?: readonly SamplePeriod[] | undefined
 }

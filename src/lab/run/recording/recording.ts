@@ -278,7 +278,8 @@ export class Recording {
     this.extendTo(this.endUs)
     const { interventions, timeline } = this
     const { end, endUs } = timeline
-    return { document, narrated: this.narrated(), history: end.history, interventions, endUs }
+    const samplePeriods = this.place.sim.outcome?.(end).samplePeriods
+    return { document, narrated: this.narrated(), history: end.history, interventions, endUs, samplePeriods }
   }
 
   /** Returns the run up to `horizon`, the part that may be shown to the user. */

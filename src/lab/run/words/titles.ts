@@ -255,7 +255,7 @@ export function nodeFaultBadge(command: Command): string | null {
 }
 
 /** Summarizes a fault's impact: "12 messages lost, 3 writes lost", or "no effect on this run". */
-export function effectText(command: Command, impact: FaultImpact): string {
+export function effectText(command: Command, impact: FaultImpact, isSampled = false): string {
   // The engine has no impact counts for manual mode, or for a `degrade` fault, which acts inside the node.
   if (command.kind === 'degrade' || command.kind === 'manual') return 'active'
   const { readings = 0 } = impact
@@ -263,7 +263,7 @@ export function effectText(command: Command, impact: FaultImpact): string {
     .filter((what) => impact[what] > 0)
     .map((what) => impactCountText(command, what, impact[what]))
   if (readings > 0) parts.push(`read the wrong time ${readings === 1 ? 'once' : `${readings} times`}`)
-  return parts.length === 0 ? 'no effect on this run' : parts.join(', ')
+  return parts.length === 0 ? 'no effect on this run' : parts.join(', ') + (isSampled ? ' in the sample' : '')
 }
 
 /** Formats one impact count, such as "12 messages lost". */

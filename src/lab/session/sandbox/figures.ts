@@ -46,8 +46,27 @@ function measureHarms(before: MeasuredOutcome, after: MeasuredOutcome, lossUnit?
   return DATA_HARMS.flatMap((id) => {
     const total = after.outcome[id]
     const title = id === 'lostWrites' && lossUnit ? `${lossUnit}s with lost updates` : harmTitle(after, id)
-    return total === null ? [] : [{ id, isHarm: true, ...count(title, increase(before.outcome[id], total)) }]
+    if (total === null) return []
+    const metric = count(title, increase(before.outcome[id], total))
+    return { id, isHarm: true, ...metric, ...estimateIncrease(before, after, id) }
   })
+}
+
+function estimateIncrease(
+  before: MeasuredOutcome,
+  after: MeasuredOutcome,
+  id: string,
+): Pick<Metric, 'estimate'> {
+  const estimate = after.outcome.estimates?.[id]
+  if (estimate === undefined) return {}
+  const { estimates, details } = before.outcome
+  const counted = DATA_HARMS.find((kind) => kind === id)
+  return {
+    estimate: increase(
+      estimates?.[id] ?? (counted ? before.outcome[counted] : details[id]) ?? null,
+      estimate,
+    ),
+  }
 }
 
 function measureDetails(
@@ -64,6 +83,7 @@ function measureDetails(
       isHarm: harm !== undefined,
       ...metric,
       amount: increase(before.outcome.details[id] ?? null, value!),
+      ...estimateIncrease(before, after, id),
     }
   })
 }

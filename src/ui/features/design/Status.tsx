@@ -1,4 +1,4 @@
-// Status messages for the whole design: why it cannot run, whether only a scaled-down slice is simulated, and the
+// Status messages for the whole design: why it cannot run, whether only a sample or a slice is simulated, and the
 // faults in its run.
 
 import type { ReactNode } from 'react'
@@ -8,6 +8,7 @@ import { openImport } from '../../actions/openImport.ts'
 import { changeRun } from '../../actions/playback.ts'
 import { formatSeconds } from '../../base/format.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
+import { ScaleLabel } from '../stage/ScaleLabel.tsx'
 import { recoverFocus } from './panelParts.tsx'
 import { useEditor, useEditorPart } from './useEditor.ts'
 
@@ -47,10 +48,9 @@ export function Problem() {
 }
 
 export function Status({ children }: { readonly children?: ReactNode }) {
-  const slice = useEditorPart(({ model }) => model?.slice?.label)
   return (
     <div className="design-status">
-      {slice !== undefined && <p className="design-slice">{slice}</p>}
+      <ScaleLabel />
       {children}
     </div>
   )

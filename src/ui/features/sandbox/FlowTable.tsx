@@ -2,7 +2,8 @@
 
 import { type FlowStats, hasNoResponses } from '../../../kit/pictures/flowPicture.ts'
 import { flowColor } from '../../base/flowColor.ts'
-import { formatDuration, formatGroupedInteger } from '../../base/format.ts'
+import { formatDuration } from '../../base/format.ts'
+import { formatCount } from '../../figures/shared/time.ts'
 import { useLabPart } from '../../state/workspace.ts'
 
 export function FlowTable() {
@@ -30,11 +31,11 @@ export function FlowTable() {
 
 function FlowRow({ index }: { readonly index: number }) {
   const name = useFlowText(index, (flow) => flow.name)
-  const rate = useFlowText(index, ({ perS }) => formatGroupedInteger(Math.round(perS)))
+  const rate = useFlowText(index, ({ perS, isSparse }) => (isSparse ? '–' : formatCount(perS)))
   const p99 = useFlowText(index, ({ p99Us }) => (p99Us === null ? '–' : formatDuration(p99Us)))
   const errors = useFlowText(index, formatErrors)
   const dropped = useFlowText(index, ({ droppedPerS }) =>
-    droppedPerS > 0 ? `, ${Math.ceil(droppedPerS)}/s dropped` : '',
+    droppedPerS > 0 ? `, ${formatCount(Math.ceil(droppedPerS))}/s dropped` : '',
   )
   return (
     <tr>
@@ -50,7 +51,7 @@ function FlowRow({ index }: { readonly index: number }) {
 }
 
 function formatErrors(flow: FlowStats): string {
-  if (hasNoResponses(flow)) return '–'
+  if (flow.isSparse || hasNoResponses(flow)) return '–'
   return flow.errorRate > 0 && flow.errorRate < 0.01 ? '<1%' : `${Math.round(flow.errorRate * 100)}%`
 }
 

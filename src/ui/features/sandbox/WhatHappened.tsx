@@ -122,6 +122,7 @@ function Invitation({ guarantee, triggers: [trigger] }: SandboxPicture) {
 /** `place` is 0 for the line at the playhead, and 1 for those after it. */
 function Entry({ line, place }: { readonly line: Line; readonly place: number }) {
   const { player, view } = useWorkspace()
+  const isSampled = useLabPart(({ frame }) => frame.clients?.outcome.sample !== undefined)
   const Icon = isAction(line) && iconOf(line)
   const {
     tone = 'action',
@@ -145,7 +146,9 @@ function Entry({ line, place }: { readonly line: Line; readonly place: number })
         {Icon ? <Icon size={14} aria-hidden /> : <i />}
         <span>
           {line.text}
-          {repeats && <small>{` +${formatThousands(repeats - 1)} more`}</small>}
+          {repeats && (
+            <small>{` +${formatThousands(repeats - 1)} more${isSampled ? ' in the sample' : ''}`}</small>
+          )}
         </span>
         <time>{formatSeconds(line.atUs)}</time>
       </button>

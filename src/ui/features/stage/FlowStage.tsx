@@ -8,15 +8,17 @@ import { BoardFigure } from '../../figures/board/BoardFigure.tsx'
 import { FlowFigure, type FlowFigureProps } from '../../figures/flow/FlowFigure.tsx'
 import { focusOn } from '../../figures/flow/focus.ts'
 import { needsSampling } from '../../figures/flow/pace.ts'
-import { useSliceLabel } from '../../state/hooks/useSliceLabel.ts'
 import { useMoment, usePlaying } from '../../state/player.ts'
 import { hasCanvas } from '../../state/view.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import type { FigureProps } from './figureProps.ts'
+import { ScaleLabel } from './ScaleLabel.tsx'
 
 const MAX_ZOOM = 1.35
 /** Up to this size, a text design that was never arranged has the same columns here as on its board. */
 const MAX_UNARRANGED = 8
+/** One element, so that it does not make the memoized figure render again. */
+const CAPTION = <ScaleLabel />
 const STILL_US_PER_SECOND = 100_000
 
 export function FlowStage(props: FigureProps) {
@@ -95,7 +97,7 @@ function useLiveFigure({
     ...{ cluster, usPerSecond, isPlaying, selected },
     atUs: Math.max(rowAtUs, useMoment(player)),
     isSampled: needsSampling(flow!.hopUs, usPerSecond),
-    caption: useSliceLabel(),
+    caption: CAPTION,
     maxZoom: MAX_ZOOM,
     ...handlers,
   }

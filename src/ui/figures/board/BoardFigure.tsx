@@ -82,7 +82,7 @@ export function BoardFigure(props: Props) {
         </div>
       </section>
       <div className="flow-foot">
-        {caption && <p className="flow-slice">{caption}</p>}
+        {caption}
         {sample && <SampleNote sample={sample} />}
       </div>
     </div>

@@ -1,11 +1,12 @@
 // What a run contributes to a board: the figures of each card, the state of each arrow, and the bottleneck.
 
-import { greatest, group, sum } from 'd3-array'
+import { greatest, group } from 'd3-array'
 import type { BoxPicture, FlowPicture } from '../../../kit/pictures/flowPicture.ts'
 import type { ClusterPicture } from '../../../kit/pictures/picture.ts'
 import type { StageItem } from '../../base/selectable.ts'
 import { describeLoad, findAlarm } from '../flow/labels.ts'
 import { buildViews, combineWires, findLinkFault, type LinkFault, type ServerView } from '../flow/views.ts'
+import { sumOverServers } from '../flow/weights.ts'
 
 export interface CardStatus {
   readonly servers: readonly BoxPicture[]
@@ -41,12 +42,13 @@ export function readBoard(flow: FlowPicture, cluster: ClusterPicture): LiveBoard
   const { servers, databases, links } = buildViews({ routes: [] }, flow, cluster)
   const readCard = (name: string, views: readonly ServerView[]): CardStatus => {
     const database = databases.find(({ box }) => box === name)
+    const boxes = views.map(({ box }) => box)
     return {
-      servers: views.map(({ box }) => box),
+      servers: boxes,
       load: database?.summary ?? describeLoad(views),
       alarm: findAlarm(views, database),
-      queued: sum(views, ({ box }) => box.waiting?.count),
-      behind: sum(views, ({ box }) => box.backlog?.count),
+      queued: sumOverServers(boxes, ({ waiting }) => waiting?.count),
+      behind: sumOverServers(boxes, ({ backlog }) => backlog?.count),
       queueDetail: views.flatMap(({ box }) => box.lines).find(({ kind }) => kind === 'detail')?.text,
       isOverloaded: views.some(({ box }) => box.isOverloaded),
       badges: [...new Set(views.flatMap(({ badges }) => badges))],
@@ -105,7 +107,9 @@ export function findBottleneck({ cards }: LiveBoard): Bottleneck | null {
     const whole = measureDemand(servers.filter((box) => box.status === 'up' && !isSpare(box)))
     return whole.perS > whole.capacityPerS
       ? { component, server: null, ...whole }
-      : overloaded.map((box): Bottleneck => ({ component, server: box.node, ...measureDemand([box]) }))
+      : overloaded.map(
+          (box): Bottleneck => ({ component, server: box.node, ...measureDemand([{ ...box, running: 1 }]) }),
+        )
   })
   const exceeded = candidates.filter(({ perS, capacityPerS }) => capacityPerS > 0 && perS > capacityPerS)
   return greatest(exceeded, ({ perS, capacityPerS }) => perS / capacityPerS) ?? null
@@ -113,10 +117,12 @@ export function findBottleneck({ cards }: LiveBoard): Bottleneck | null {
 
 function measureDemand(servers: readonly BoxPicture[]): Omit<Bottleneck, 'component' | 'server'> {
   return {
-    perS: sum(servers, ({ perS = 0, backlog }) => perS + (backlog?.growthPerS ?? 0)),
-    capacityPerS: sum(servers, measureCapacity),
+    perS: sumOverServers(servers, ({ perS = 0, backlog }) => perS + (backlog?.growthPerS ?? 0)),
+    capacityPerS: sumOverServers(servers, measureCapacity),
     unit: servers.some(({ backlog }) => backlog) ? 'jobs' : 'req',
-    partitions: servers.every(lacksPartitions) ? sum(servers, ({ backlog }) => backlog!.partitions) : null,
+    partitions: servers.every(lacksPartitions)
+      ? Math.round(sumOverServers(servers, ({ backlog }) => backlog!.partitions))
+      : null,
   }
 }
 

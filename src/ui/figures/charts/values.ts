@@ -3,7 +3,7 @@
 import type { TimeChart, TimeCharts, TimeLine } from '../../../kit/metrics/timeCharts.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
 import { dataWidth, textWidth } from '../shared/textWidth.ts'
-import { milliseconds, withCommas } from '../shared/time.ts'
+import { formatCount, milliseconds } from '../shared/time.ts'
 import { type ChartRow, toHeight } from './rows.ts'
 
 export interface ValueView {
@@ -19,13 +19,13 @@ export interface ValueView {
 export function valueText(value: number, unit: TimeChart['unit']): string {
   switch (unit) {
     case 'perS':
-      return `${withCommas(value > 0 && value < 9.5 ? Math.round(value * 10) / 10 : Math.round(value))}/s`
+      return `${value > 0 && value < 9.5 ? Math.round(value * 10) / 10 : formatCount(value)}/s`
     case 'us':
       return milliseconds(value, { tenths: value < 10_000 })
     case 'share':
       return `${Math.round(value * 100)} %`
     case 'count':
-      return withCommas(Math.round(value))
+      return formatCount(value)
   }
 }
 

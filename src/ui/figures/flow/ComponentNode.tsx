@@ -1,6 +1,8 @@
 // A component as a React Flow node: one server, a group of servers, or a replicated database.
 
 import { Handle, type Node, type NodeProps, Position } from '@xyflow/react'
+import { weightOf } from '../../../kit/pictures/flowPicture.ts'
+import { formatCount } from '../shared/time.ts'
 import { CacheEntries } from './CacheEntries.tsx'
 import { findRegion } from './graph.ts'
 import { KindIcon } from './KindIcon.tsx'
@@ -99,7 +101,7 @@ function Glyph({ component }: Props) {
           <span
             className="flow-line"
             data-hue="4"
-          >{`${retries} ${retries === 1 ? 'retry' : 'retries'}/s`}</span>
+          >{`${formatCount(retries)} ${retries === 1 ? 'retry' : 'retries'}/s`}</span>
         )}
       </div>
     </>
@@ -141,9 +143,11 @@ function Stack({ component }: Props) {
       {component.servers.map(({ id, label = id, region }) => {
         const [view, place] = [servers.get(id), component.places.get(id)!]
         const hasRegion = isSpread && region !== null
+        const weight = view ? Math.round(weightOf(view.box)) : 1
+        const name = weight > 1 ? `${label} ×${formatCount(weight)}` : label
         return (
           <Server key={id} id={id} place={place} className={isRow ? 'flow-box flow-row' : 'flow-box'}>
-            <small>{hasRegion ? `${label} in ${region}` : label}</small>
+            <small>{hasRegion ? `${name} in ${region}` : name}</small>
             {view && isRow && <Work box={view.box} width={hasRegion ? 100 : 150} height={22} />}
             {view && (
               <Status

@@ -2,7 +2,7 @@
 // keyboard handling are shared with the other stages.
 
 import { Position, ReactFlow, ViewportPortal } from '@xyflow/react'
-import { memo, type RefObject, useId, useMemo, useRef } from 'react'
+import { memo, type ReactNode, type RefObject, useId, useMemo, useRef } from 'react'
 import type { FlowPicture } from '../../../kit/pictures/flowPicture.ts'
 import type { ClusterPicture } from '../../../kit/pictures/picture.ts'
 import { type StageItem, stageItemKey } from '../../base/selectable.ts'
@@ -49,7 +49,7 @@ export interface FlowFigureProps extends GestureHandlers {
   readonly maxZoom?: number
   readonly selected?: StageItem | null
   /** A caption shown in a corner of the figure. */
-  readonly caption?: string | null
+  readonly caption?: ReactNode
 }
 
 const SLIDE_S = 0.2
@@ -83,7 +83,7 @@ export function FlowFigure(props: FlowFigureProps) {
         </TrafficContext>
       </MotionContext>
       <div className="flow-foot">
-        {caption && <p className="flow-slice">{caption}</p>}
+        {caption}
         {sample && <SampleNote sample={sample} />}
       </div>
     </div>

@@ -1,11 +1,14 @@
 // Draws a replicated database: its replicas with their roles and lag, the replication links, and the data at risk.
 
+import { sum } from 'd3-array'
 import { CircleX } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { BoxPicture, ReplicaPicture } from '../../../kit/pictures/flowPicture.ts'
+import { weightOf } from '../../../kit/pictures/flowPicture.ts'
 import { describeRegion } from '../../base/format.ts'
 import { stageItemKey } from '../../base/selectable.ts'
 import { angleDeg, centre, direction, lerpPoint, pathOf, translatePoint } from '../shared/geometry.ts'
+import { formatCount } from '../shared/time.ts'
 import { Label } from './CallEdge.tsx'
 import { findRegion, listRegions } from './graph.ts'
 import { findHarm, listGroupLines } from './labels.ts'
@@ -38,7 +41,7 @@ export function Replicas({ component, children }: Props & { readonly children: R
   const lag = replicas.find((replica) => replica.lag !== null)?.lag
   const outage =
     stopped.length > 1
-      ? `${stopped.length} nodes stopped`
+      ? `${formatCount(sum(stopped, ({ node }) => weightOf(servers.get(node)!.box)))} nodes stopped`
       : stopped.map(({ node }) => `${node} ${servers.get(node)!.box.status}`)[0]
   const load = database.summary ?? listGroupLines(component, views)[0]
   const statement = views.map(({ box }) => box.table?.statement).find(Boolean)

@@ -1,6 +1,7 @@
 // The contents of a server's card: its rate limiter, queue and workers, threads, and cached or stored values.
 
 import type { BoxPicture, BoxSection } from '../../../kit/pictures/flowPicture.ts'
+import { formatCount } from '../shared/time.ts'
 import { CacheEntries } from './CacheEntries.tsx'
 import { describeSample } from './labels.ts'
 import { Lines, Meter } from './Server.tsx'
@@ -145,7 +146,7 @@ function Backup({ box: { node, backup } }: Props) {
 
 function Fetching({ box: { fetching }, detail, width }: Props) {
   if (fetching === undefined) return null
-  const parts = [`${fetching.count} awaiting a reply`, ...describeSample(fetching)]
+  const parts = [`${formatCount(fetching.count)} awaiting a reply`, ...describeSample(fetching)]
   return (
     <>
       <Tray line={fetching} width={width} height={detail === 'small' ? 14 : 34} />

@@ -1,6 +1,7 @@
 // One server of a component, and the indicators shared by all component forms.
 
 import type { CSSProperties, ReactNode } from 'react'
+import { describeWeight } from '../../../kit/pictures/flowPicture.ts'
 import type { Box } from '../shared/geometry.ts'
 import { describeServer } from './labels.ts'
 import { useScene } from './scene.ts'
@@ -23,12 +24,13 @@ interface ServerProps {
 export function Server({ id, place, className, duty, title = id, children }: ServerProps) {
   const { servers, press, mark } = useScene()
   const view = servers.get(id)
+  const weight = view && describeWeight(view.box)
   const describe = () => (view === undefined ? id : describeServer(view, duty))
   return (
     <div
       className={`flow-server ${className}`}
       style={placeAt(place)}
-      title={title}
+      title={weight ? `${title} stands for ${weight}` : title}
       data-status={view?.box.status}
       data-out={Boolean(view?.out) || undefined}
       data-overloaded={view?.box.isOverloaded}

@@ -5,7 +5,7 @@ import { use } from 'react'
 import type { TrafficSample } from '../../../kit/pictures/flowPicture.ts'
 import { useSubjectMarker } from '../shared/subject.ts'
 import { textWidth } from '../shared/textWidth.ts'
-import { withCommas } from '../shared/time.ts'
+import { formatCount } from '../shared/time.ts'
 import { Dots } from './Dots.tsx'
 import { placeTraffic, type WireLayout } from './dotLayout.ts'
 import { formatSpan } from './labels.ts'
@@ -67,7 +67,7 @@ export function Traffic({ layout, viewport }: { readonly layout: WireLayout; rea
 
 export function SampleNote({ sample: { marks, windowUs, oneIn } }: { readonly sample: TrafficSample }) {
   if (marks.length === 0) return null
-  const ratio = oneIn === 1 ? '1 dot per request' : `1 dot per ${withCommas(oneIn)} requests`
+  const ratio = oneIn === 1 ? '1 dot per request' : `1 dot per ${formatCount(oneIn)} requests`
   return (
     <p className="flow-sample">
       {marks.some(({ label }) => label)

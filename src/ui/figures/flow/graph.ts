@@ -1,8 +1,10 @@
 // The structure of a design, which is the part of the design's display data that does not change during a run. The
 // layout depends only on this structure, so no component moves or grows during playback.
 
+import { sum } from 'd3-array'
 import type { BoxSection, BoxShape, FlowPicture } from '../../../kit/pictures/flowPicture.ts'
 import type { MapPicture, NodePicture } from '../../../kit/pictures/picture.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
 
 interface FlowServer {
   readonly id: string
@@ -12,7 +14,7 @@ interface FlowServer {
 
 export interface FlowComponent {
   readonly name: string
-  /** The display title, e.g. "api ×3" or "db, 4 shards". */
+  /** The display title, e.g. "api ×3" or "db, 200 shards (12 simulated)". */
   readonly title: string
   readonly shape: BoxShape
   readonly servers: readonly FlowServer[]
@@ -66,13 +68,13 @@ export function buildGraph(
     const { shape, node } = own[0]!
     // A group of "Server 1" and "Server 2" is titled "Server ×2".
     const label = ids.length === 1 ? labels.get(node) : labels.get(node)?.replace(/\s*\d+$/, '')
+    // One node of each shard speaks for it.
+    const units = shards?.map(([first]) => own.find(({ node }) => node === first)!) ?? own
+    const count = Math.round(sum(units, ({ standsFor = 1 }) => standsFor))
+    const title = formatTitle(label || name, count, shards !== undefined || sharded.has(name))
     return {
       name,
-      title: formatTitle(
-        label || name,
-        shards?.length ?? ids.length,
-        shards !== undefined || sharded.has(name),
-      ),
+      title: count > units.length ? `${title} (${units.length} simulated)` : title,
       shape,
       servers: ids.map((id) => ({ id, label: labels.get(id), region: regions.get(id) ?? null })),
       sections: [...new Set(own.flatMap(({ sections }) => sections))],
@@ -85,8 +87,8 @@ export function buildGraph(
 export function formatTitle(name: string, count: number, isSharded: boolean): string {
   if (count === 1) return name
   return isSharded
-    ? `${name}, ${count} shards`
-    : `${name.replace(new RegExp(` [x×]${count}$`), '')} ×${count}`
+    ? `${name}, ${formatThousands(count)} shards`
+    : `${name.replace(new RegExp(` [x×]${count}$`), '')} ×${formatThousands(count)}`
 }
 
 /** Returns the distinct regions of a component's servers, ignoring failover managers. */

@@ -1,6 +1,6 @@
 // Builds the text for servers, groups and routes, both on screen and for screen readers.
 
-import { mean, sum } from 'd3-array'
+import { rollup, sum } from 'd3-array'
 import type {
   BoxPicture,
   FlowDatabase,
@@ -8,12 +8,12 @@ import type {
   RequestLine,
   StatusLine,
 } from '../../../kit/pictures/flowPicture.ts'
-import { withCommas } from '../shared/time.ts'
+import { describeWeight, weightOf } from '../../../kit/pictures/flowPicture.ts'
+import { formatCount, withCommas } from '../shared/time.ts'
 import type { FlowComponent } from './graph.ts'
 import type { Route } from './routes.ts'
 import type { RouteView, ServerView } from './views.ts'
-
-export const formatCount = (value: number): string => withCommas(Math.round(value))
+import { meanOverServers, sumOverServers } from './weights.ts'
 
 /** Formats a duration briefly: "0.5 ms", "58 ms" or "9.3 s". */
 export function formatSpan(us: number): string {
@@ -25,11 +25,11 @@ export function formatSpan(us: number): string {
 export function describeLine({ count, oldestSinceUs }: RequestLine, atUs: number): string[] {
   if (count === 0) return ['queue empty']
   const oldest = oldestSinceUs === null ? [] : [`oldest ${formatSpan(Math.max(0, atUs - oldestSinceUs))}`]
-  return [`${withCommas(count)} waiting`, ...oldest]
+  return [`${formatCount(count)} waiting`, ...oldest]
 }
 
 export function describeSample({ oneIn }: RequestLine): string[] {
-  return oneIn > 1 ? [`${withCommas(oneIn)} per dot`] : []
+  return oneIn > 1 ? [`${formatCount(oneIn)} per dot`] : []
 }
 
 export function listQueueNotes({ queued, waiting, partitions }: BoxPicture): string[] {
@@ -114,33 +114,36 @@ export function listGroupLines(
   { servers }: Pick<FlowComponent, 'servers'>,
   views: readonly ServerView[],
 ): string[] {
-  const waiting = sum(views, ({ box }) => box.waiting?.count)
-  const figures = [describeLoad(views), waiting > 0 && `${withCommas(waiting)} waiting`]
-  const states = views.flatMap(({ box, out, breaker }) =>
+  const boxes = views.map(({ box }) => box)
+  const waiting = sumOverServers(boxes, (box) => box.waiting?.count)
+  const figures = [describeLoad(views), waiting > 0 && `${formatCount(waiting)} waiting`]
+  const states = tally(views, ({ box, out, breaker }) =>
     box.status === 'up'
       ? ((out && OUT_STATES[out.reason]) ??
         box.table?.warning ??
-        (box.isStandby ? 'on standby' : breaker === null ? [] : 'behind a breaker'))
+        (box.isStandby ? 'on standby' : breaker === null ? null : 'behind a breaker'))
       : box.status,
   )
-  const regions = servers.flatMap(({ region }) => (region === null ? [] : `in ${region}`))
-  const second = tally(states) || (new Set(regions).size > 1 ? tally(regions) : '')
+  const regions = new Map(
+    servers.flatMap(({ id, region }) => (region === null ? [] : [[id, `in ${region}`]])),
+  )
+  const second =
+    states || (new Set(regions.values()).size > 1 ? tally(views, ({ box }) => regions.get(box.node)) : '')
   return [figures.filter(Boolean).join(', '), second]
 }
 
 /** The worst thing about a component, or null. */
 export function findAlarm(views: readonly ServerView[], database: FlowDatabase | undefined): string | null {
   const boxes = views.map(({ box }) => box)
-  const down = boxes.flatMap(({ status }) => (status === 'crashed' || status === 'paused' ? status : []))
+  const describeDown = ({ box: { status } }: ServerView) =>
+    status === 'crashed' || status === 'paused' ? status : null
   return (
     (boxes.length === 1
-      ? (boxes[0]!.lines.find(({ kind }) => kind === 'crashed')?.text ?? down[0])
-      : tally(down)) ||
+      ? (boxes[0]!.lines.find(({ kind }) => kind === 'crashed')?.text ?? describeDown(views[0]!))
+      : tally(views, describeDown)) ||
     boxes.find(({ failing }) => failing)?.failing ||
-    tally(
-      views.flatMap(({ box, out }) =>
-        box.status === 'up' && out && out.reason !== 'stopped' ? OUT_STATES[out.reason] : [],
-      ),
+    tally(views, ({ box, out }) =>
+      box.status === 'up' && out && out.reason !== 'stopped' ? OUT_STATES[out.reason] : null,
     ) ||
     (!database?.isRoutine && database?.warning) ||
     boxes[0]?.warning ||
@@ -152,33 +155,35 @@ export function findAlarm(views: readonly ServerView[], database: FlowDatabase |
 /** The main figure of a component's working servers: a cache's hit rate, the utilization, or else the request rate. */
 export function describeLoad(views: readonly ServerView[]): string {
   const boxes = views.flatMap(({ box }) => (box.status === 'up' && !box.isStandby ? box : []))
-  const [hits, loads] = [
-    boxes.flatMap(({ hitRate }) => hitRate ?? []),
-    boxes.flatMap(({ load }) => load ?? []),
-  ]
+  const hits = meanOverServers(boxes, ({ hitRate }) => hitRate)
+  const mean = meanOverServers(boxes, ({ load }) => load)
   const percent = (share: number) => `${Math.min(100, Math.round(100 * share))}%`
-  if (hits.length > 0 && !boxes.some(({ isOverloaded }) => isOverloaded))
-    return `${percent(mean(hits)!)} hits`
+  if (hits !== null && !boxes.some(({ isOverloaded }) => isOverloaded)) return `${percent(hits)} hits`
   // A database's nodes are not evenly loaded, so an average would hide a saturated primary or a hot shard.
-  if (loads.length > 0)
-    return `${percent(boxes[0]!.shape === 'store' ? Math.max(...loads) : mean(loads)!)} busy`
+  if (mean !== null)
+    return `${percent(boxes[0]!.shape === 'store' ? Math.max(...boxes.map(({ load }) => load ?? 0)) : mean)} busy`
   if (boxes[0]?.sent !== undefined) return `${boxes[0].sent} sent`
-  const rates = boxes.flatMap(({ perS }) => perS ?? [])
-  return rates.length > 0 ? `${formatCount(sum(rates))} req/s` : (boxes[0]?.lines[0]?.text ?? '')
+  if (boxes.every(({ perS }) => perS === undefined)) return boxes[0]?.lines[0]?.text ?? ''
+  return `${formatCount(sumOverServers(boxes, ({ perS }) => perS))} req/s`
 }
 
-function tally(words: readonly string[]): string {
-  return [...new Set(words)]
-    .map((word) => `${words.filter((each) => each === word).length} ${word}`)
-    .join(', ')
+/** Counts the real servers in each state: "80 crashed, 160 ejected". */
+function tally(
+  views: readonly ServerView[],
+  describe: (view: ServerView) => string | null | undefined,
+): string {
+  const counts = rollup(views.filter(describe), (same) => sum(same, ({ box }) => weightOf(box)), describe)
+  return [...counts].map(([word, count]) => `${formatCount(count)} ${word}`).join(', ')
 }
 
 /** Describes a server for screen readers, e.g. "db, store, 100% busy, 1 of 1 workers busy, 600 waiting, slow". */
 export function describeServer({ box, badges, out }: ServerView, role?: string): string {
   const { node, shape, status, lines, workers, waiting, bucket, cached } = box
+  const weight = describeWeight(box)
   return [
     node,
     role ?? shape,
+    weight && `stands for ${weight}`,
     status !== 'up' && !lines.some(({ kind }) => kind === status) && status,
     joinLines(lines),
     box.failing,

@@ -1,6 +1,7 @@
 // Formats simulated time. Input is in integer microseconds, and output is in milliseconds with thousands separators.
 
 import { ticks } from 'd3-array'
+import { formatEstimate } from '../../../kit/util/estimate.ts'
 
 /** Formats 1412 as "1,412". Avoids Intl, so that the output is the same in every browser. */
 export function withCommas(value: number): string {
@@ -33,4 +34,11 @@ export function timeTicks(fromUs: number, toUs: number, about: number): readonly
     result.push({ us: ms * 1000, label: i % 5 === 0 ? withCommas(ms) : null })
   }
   return result
+}
+
+/** From here on, a live figure's last digits are noise, and cost room. */
+const MIN_ROUNDED = 10_000
+
+export function formatCount(value: number): string {
+  return value < MIN_ROUNDED ? withCommas(Math.round(value)) : formatEstimate(value)
 }

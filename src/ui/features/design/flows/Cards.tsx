@@ -5,9 +5,11 @@ import { type Design, type Flow, findComponent } from '../../../../design/design
 import type { DesignModel } from '../../../../design/model.ts'
 import { FLOW_DEFAULTS } from '../../../../design/options/flows.ts'
 import { type FlowStats, hasNoResponses } from '../../../../kit/pictures/flowPicture.ts'
+import { formatEstimate } from '../../../../kit/util/estimate.ts'
 import type { Frame } from '../../../../lab/run/frame.ts'
 import { flowColor } from '../../../base/flowColor.ts'
 import { formatDuration, formatGroupedInteger } from '../../../base/format.ts'
+import { formatCount } from '../../../figures/shared/time.ts'
 import { listInvariants } from '../../sandbox/invariants.ts'
 import { useEditor } from '../useEditor.ts'
 import { useSampledFrame } from '../useSampledFrame.ts'
@@ -63,11 +65,12 @@ function formatRate(design: Design, { from, options }: Flow): string {
 
 function FlowResult({ stats }: { readonly stats: FlowStats }) {
   const { p99Us, errorRate, droppedPerS } = stats
+  if (stats.isSparse) return <small>Too few requests in the sample</small>
   if (hasNoResponses(stats)) return <small>No responses in the last second</small>
   const parts = [
     p99Us !== null && `p99 ${formatDuration(p99Us)}`,
     errorRate === 0 ? 'no errors' : `${errorRate < 0.01 ? '<1' : Math.round(errorRate * 100)}% errors`,
-    droppedPerS > 0 && `${formatGroupedInteger(Math.ceil(droppedPerS))} dropped/s`,
+    droppedPerS > 0 && `${formatCount(Math.ceil(droppedPerS))} dropped/s`,
   ]
   return (
     <small title="Over the last second" data-failing={errorRate > 0 || droppedPerS > 0 || undefined}>
@@ -83,17 +86,19 @@ function Totals({ frame, name }: { readonly frame: Frame; readonly name: string 
     .join(', ')
   const { confirmed = 0, declined = 0 } =
     frame.clients?.outcome.flows?.find((flow) => flow.name === name) ?? {}
+  const isSampled = frame.clients?.outcome.sample !== undefined
+  const format = isSampled ? formatEstimate : formatGroupedInteger
   return (
     <>
       {(declined > 0 || invariants.length > 0) && (
         <small title="Since the start. A declined request got an answer, such as “sold out”">
-          {` ${formatGroupedInteger(confirmed)} confirmed, ${formatGroupedInteger(declined)} declined`}
+          {` ${format(confirmed)} confirmed, ${format(declined)} declined`}
         </small>
       )}
       {invariants[0] && (
         <small
           data-failing={broken !== '' || undefined}
-        >{` ${broken || `No ${invariants[0].title} so far`}`}</small>
+        >{` ${broken || `No ${invariants[0].title}${isSampled ? ' in the sample' : ''} so far`}`}</small>
       )}
     </>
   )
