@@ -217,6 +217,8 @@ export interface SampledPlan {
   readonly sample?: number
   /** The number of real servers, shards or replicas that this node stands for. It need not be whole. */
   readonly standsFor?: number
+  /** How finely the hot keys are told apart. See `chooseKeyGroups`. */
+  readonly keyGroups?: number
 }
 
 export interface BoxPlan extends AdmissionPlan, WorkPlan, SampledPlan {

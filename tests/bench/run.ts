@@ -32,6 +32,7 @@ import * as raft from './raft.bench.ts'
 import * as requests from './requests.bench.ts'
 import * as ring from './ring.bench.ts'
 import * as sandbox from './sandbox.bench.ts'
+import * as scale from './scale.bench.ts'
 import * as step from './step.bench.ts'
 import * as timeline from './timeline.bench.ts'
 import * as transactions from './transactions.bench.ts'
@@ -50,6 +51,7 @@ const BENCHES: Readonly<Record<string, { readonly measure: (args: readonly strin
   'long-run': longRun,
   timeline,
   load,
+  scale,
   databases,
   futures,
   check,

@@ -152,8 +152,9 @@ function isSameServer(a: Node, b: Node): boolean {
 function diffPlan(from: Plan, to: Plan): Plan | null {
   const [before, after] = [boxPlan({ plan: from }).calls, boxPlan({ plan: to }).calls]
   const fields = diffFields(
-    { ...from, hops: [], calls: Object.keys(before) },
-    { ...to, hops: [], calls: Object.keys(after) },
+    // The running caches hold the old groups of keys, which therefore stay.
+    { ...from, hops: [], keyGroups: 0, calls: Object.keys(before) },
+    { ...to, hops: [], keyGroups: 0, calls: Object.keys(after) },
     LIVE_FIELDS,
   )
   const hops = fields && diffHops(boxPlan({ plan: from }), boxPlan({ plan: to }))

@@ -1,9 +1,18 @@
 // Tells the nodes of a sampled run what they stand for. Everything else in their plans keeps its real value.
 
-import { mean, rollup, sum } from 'd3-array'
-import { boxPlan, type CallPlan, scalerPlan, type TakePlan } from '../../../src/design/plan.ts'
+import { mean, min, rollup, sum } from 'd3-array'
+import {
+  boxPlan,
+  type CallPlan,
+  cachePlan,
+  scalerPlan,
+  type TakePlan,
+  usersPlan,
+} from '../../../src/design/plan.ts'
 import type { StreamPlan } from '../../../src/design/stream.ts'
 import type { Plan, ScenarioNode } from '../../../src/kit/index.ts'
+import { MS, S } from '../../../src/kit/util/time.ts'
+import { chooseKeyGroups } from '../model/sampling/keys.ts'
 import { isReplicated, listNodes } from './databases.ts'
 import { isAutoscaled, roundTripUs, type Wired } from './defaults.ts'
 import type { Layout } from './sampleLayout.ts'
@@ -42,13 +51,29 @@ export function withSample(nodes: readonly ScenarioNode[], sample: number): read
     (plans) => sum(plans, ({ standsFor = 1 }) => standsFor),
     ({ box }) => box,
   )
+  const keyGroups = chooseKeyGroups(sample, countRequestsPerTtl(nodes) / sample)
   return nodes.map((node) => {
     const isSplit = node.process === 'cache' && keyed.has(node.id)
     return {
       ...node,
-      plan: { ...node.plan, sample, ...(isSplit && { splitOver: servers.get(planOf(node).box)! }) },
+      plan: {
+        ...node.plan,
+        sample,
+        keyGroups,
+        ...(isSplit && { splitOver: servers.get(planOf(node).box)! }),
+      },
     }
   })
+}
+
+/** The real requests during the shortest TTL. */
+function countRequestsPerTtl(nodes: readonly ScenarioNode[]): number {
+  const users = nodes.flatMap(({ process, plan = {} }) => (process === 'users' ? usersPlan({ plan }) : []))
+  const perS = sum(users, ({ rate, people, thinkUs }) => rate + (people * S) / Math.max(MS, thinkUs))
+  const ttlUs = min(nodes, ({ process, plan = {} }) =>
+    process === 'cache' ? cachePlan({ plan }).ttlUs : undefined,
+  )
+  return ttlUs === undefined ? Infinity : (perS * ttlUs) / S
 }
 
 function listMembers(layout: Layout): [string, Member][] {

@@ -60,16 +60,16 @@ const KEY_BURST_SHARE = 0.1
 
 export function isKeyThrottled(
   { limiters }: Limits,
-  { keyReadLimit, keyWriteLimit, sample = 1 }: BoxPlan,
+  plan: BoxPlan,
   { key, writes }: RequestMetadata,
   nowUs: number,
 ): boolean {
-  const limit = writes ? keyWriteLimit : keyReadLimit
+  const limit = writes ? plan.keyWriteLimit : plan.keyReadLimit
   if (!limit || key === undefined) return false
   const name = `${writes ? 'writes' : 'reads'} of key ${key}`
   limiters[name] ??= { ...freshLimiter(), kind: 'gcra' }
   const burst = Math.ceil(limit * KEY_BURST_SHARE)
-  const rule = scaleLimit({ limiter: 'gcra', limit, burst }, keyWeightOf(key, sample))
+  const rule = scaleLimit({ limiter: 'gcra', limit, burst }, keyWeightOf(key, plan))
   return admit(limiters[name], rule, nowUs) === 'refused'
 }
 

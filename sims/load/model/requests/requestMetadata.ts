@@ -28,13 +28,14 @@ const NEW_KEYS = 100_000_000
  * drawing one does not affect the others.
  */
 export function drawRequestMetadata(
-  { box, users, hotShare = 0, sample = 1 }: UsersPlan,
+  plan: UsersPlan,
   { keys, writes: share, newKeys }: Pick<FlowPlan, 'keys' | 'writes' | 'newKeys'>,
   ctx: Pick<Ctx<object>, 'random'>,
 ): RequestMetadata | null {
+  const { box, users, hotShare = 0, sample = 1 } = plan
   const user = users === 0 ? null : `${box} ${Math.floor(ctx.random('user') * Math.ceil(users / sample)) + 1}`
   if (keys === 0) return user === null ? null : { user }
-  const drawn = groupOfKey(keyAt(ctx.random('key'), keys), sample)
+  const drawn = groupOfKey(keyAt(ctx.random('key'), keys), plan)
   const existing = hotShare > 0 && ctx.random('hot') < hotShare ? 1 : drawn
   const writes = ctx.random('write') < share
   const key = writes && newKeys ? FIRST_NEW_KEY + Math.floor(ctx.random('new key') * NEW_KEYS) : existing

@@ -1,7 +1,7 @@
 // Draws keys by Zipf's law, and places them on servers. A sampled run would see most keys too rarely for a cache to hit,
 // so it merges keys of similar popularity into groups, each named after its first key. The hottest keys stay apart.
 
-import type { CachePlan } from '../../../../src/design/plan.ts'
+import type { CachePlan, SampledPlan } from '../../../../src/design/plan.ts'
 import { idOfRow, tableOf } from '../../../../src/design/rowKeys.ts'
 import { exp, firstWhere, ln } from '../../../../src/kit/index.ts'
 import { SALE } from '../actions/population.ts'
@@ -10,7 +10,10 @@ import { mix } from '../structures/hash.ts'
 /** Up to here the distribution is a table, on which released runs depend. */
 const MAX_TABLE_KEYS = 100_000
 /** Each doubling of the rank has this many groups, until a group has as many keys as the sample factor. */
-const GROUPS_PER_OCTAVE = 32
+const GROUPS_PER_OCTAVE = { min: 4, max: 32 }
+/** The share of reads that may miss a cache only because their key is sampled. */
+const TOLERATED_MISSES = 0.005
+const HOT_KEYS = 32
 const EULER_GAMMA = 0.5772156649015329
 
 const tables: Record<number, Float64Array> = {}
@@ -35,33 +38,43 @@ function accumulateShares(keys: number): Float64Array {
   return shares.map((share) => share / sum)
 }
 
-export function groupOfKey(key: number, sample: number): number {
-  return key - (key % groupSizeAt(key, sample))
+/**
+ * Every group that is smaller than the sample factor expires too often for its traffic. A short TTL therefore needs few
+ * groups, although they load shards less evenly.
+ */
+export function chooseKeyGroups(sample: number, requestsPerTtl: number): number {
+  const groups = (TOLERATED_MISSES * requestsPerTtl * Math.LN2) / ln(2 * sample)
+  return Math.min(GROUPS_PER_OCTAVE.max, Math.max(GROUPS_PER_OCTAVE.min, Math.floor(groups)))
 }
 
-function groupSizeAt(rank: number, sample: number): number {
+export function groupOfKey(key: number, plan: SampledPlan): number {
+  return key - (key % groupSizeAt(key, plan))
+}
+
+function groupSizeAt(rank: number, { sample = 1, keyGroups = GROUPS_PER_OCTAVE.max }: SampledPlan): number {
   let size = 1
-  while (size < sample && 2 * size * GROUPS_PER_OCTAVE <= rank) size *= 2
+  while (size < sample && 2 * size * keyGroups <= rank) size *= 2
   return Math.min(size, sample)
 }
 
 /** A cache node holds its share of as many groups as the hottest keys that fit into the real cache form. */
-export function simulatedSizeOf({ size, sample, standsFor = 1, splitOver }: CachePlan): number {
+export function simulatedSizeOf(plan: CachePlan): number {
+  const { size, sample, standsFor = 1, splitOver } = plan
   if (sample === undefined || size === 0) return size
   const share = splitOver === undefined ? 1 : standsFor / splitOver
-  return Math.ceil(share * countGroups(size * (splitOver ?? 1), sample))
+  return Math.ceil(share * countGroups(size * (splitOver ?? 1), plan))
 }
 
-function countGroups(keys: number, sample: number): number {
+function countGroups(keys: number, plan: SampledPlan): number {
   let groups = 0
-  for (let from = 0, to = 2 * GROUPS_PER_OCTAVE; from < keys; from = to, to *= 2)
-    groups += (Math.min(to, keys) - from) / groupSizeAt(from, sample)
+  for (let from = 0, to = 2 * (plan.keyGroups ?? GROUPS_PER_OCTAVE.max); from < keys; from = to, to *= 2)
+    groups += (Math.min(to, keys) - from) / groupSizeAt(from, plan)
   return groups
 }
 
 /** The number of requests that a real key gets for each one that this simulated key gets. */
-export function keyWeightOf(key: number, sample: number): number {
-  return sample / groupSizeAt(rankOf(key), sample)
+export function keyWeightOf(key: number, plan: SampledPlan): number {
+  return (plan.sample ?? 1) / groupSizeAt(rankOf(key), plan)
 }
 
 /** A key's place in the order of popularity. Infinite for a row that stands for many others, such as one driver's. */
@@ -98,7 +111,7 @@ export function placeKey(key: number, count: number, tiers?: readonly number[]):
 
 /** Hot keys that the real hash puts on one shard stay together. Returns the rank of the hottest of them. */
 function firstSharer(rank: number, shards: number): number {
-  if (rank > GROUPS_PER_OCTAVE) return rank
+  if (rank > HOT_KEYS) return rank
   let first = 1
   while (mix(first) % shards !== mix(rank) % shards) first++
   return first

@@ -112,7 +112,9 @@ test('calls that hang raise the holding time before any of them ends', () => {
 
 test('among ten billion keys, the hottest gets its Zipf share, and its shard stands alone', () => {
   const draws = 100_000
-  const keys = Array.from({ length: draws }, (_, i) => groupOfKey(keyAt((i + 0.5) / draws, 1e10), 500))
+  const keys = Array.from({ length: draws }, (_, i) =>
+    groupOfKey(keyAt((i + 0.5) / draws, 1e10), { sample: 500 }),
+  )
   const shareOf = (isCounted) => keys.filter(isCounted).length / draws
   const harmonic = Math.log(1e10) + 0.5772
   expect(shareOf((key) => key === 1) * harmonic).toBeCloseTo(1, 1)

@@ -34,6 +34,11 @@ export const DESIGNS = {
       api -> cache; api -> db`,
     fault: crash('cache1'),
   },
+  'short TTL': {
+    text: `${front(', writes=0%')}; cache: cache [ttl=2s]; db: database [workers=8, service-time=3ms]
+      api -> cache; api -> db`,
+    fault: slow('db', 3),
+  },
   'flows with replica reads': {
     text: `users: users; lb: balancer; ${api()}
       db: database [replication=async, replicas=2, read-from=replicas, workers=8, service-time=2.6ms]
