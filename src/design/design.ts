@@ -182,3 +182,7 @@ export function isElected({ options }: Component): boolean {
 export function isManaged({ options }: Component): boolean {
   return options.managed === true && groupSizeOf(options) === null
 }
+
+export function isServerless({ options }: Component): boolean {
+  return options.managed === true && Number(options.concurrencyLimit) > 0
+}

@@ -28,6 +28,7 @@ import { componentOptions, connectionOptions, keepOptions } from './options/cata
 import { PRIMARY_MODES } from './options/data.ts'
 import { formatValue } from './options/match.ts'
 import { checkValue, type OptionSpec } from './options/spec.ts'
+import { findProduct, sizeForCapacity } from './products/catalog.ts'
 import { hasBrokers } from './stream.ts'
 import { endOf, fromStops, startOf, toStops } from './visits.ts'
 import { withZoneDistances } from './zones.ts'
@@ -233,10 +234,9 @@ export function setOption(
   if (component === undefined) return refuse(`There is no component named ${name}`)
   const problem = checkOption(componentOptions(component), labelOf(component), key, value)
   if (problem !== null) return refuse(problem)
-  const changed = withValue(
-    withValue(component.options, key, value),
-    value ? (EXCLUSIVE_OPTIONS[key] ?? '') : '',
-    null,
+  const changed = followCapacity(
+    component,
+    withValue(withValue(component.options, key, value), value ? (EXCLUSIVE_OPTIONS[key] ?? '') : '', null),
   )
   // Without replication, the server count is the number of shards. Move that count to the `shards` option when
   // replication is turned on.
@@ -252,6 +252,22 @@ export function setOption(
       : component.count
   if (count > MAX_SERVERS) return refuse(`A component can have ${formatThousands(MAX_SERVERS)} servers`)
   return update(design, name, () => ({ ...component, options, count }))
+}
+
+/** So many workers only say that a provider runs the component, as in the products of older designs. */
+const AMPLE_WORKERS = 1_000
+
+/** A product's workers follow a change of capacity, unless the user chose them. Without a capacity, its service time returns. */
+function followCapacity({ product, options }: Component, next: Options): Options {
+  const preset = findProduct(product)?.options
+  if (preset === undefined || options.capacity === next.capacity) return next
+  const [before, after] = [options, next].map(({ capacity }) => sizeForCapacity(preset, capacity).workers)
+  const isInherited = options.workers === before || Number(options.workers) >= AMPLE_WORKERS
+  return {
+    ...(preset.serviceUs && !next.capacity && { serviceUs: preset.serviceUs }),
+    ...next,
+    ...(after && isInherited && { workers: after }),
+  }
 }
 
 export function setConnectionOption(

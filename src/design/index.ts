@@ -26,6 +26,7 @@ export {
   fullLabelOf,
   isElected,
   isManaged,
+  isServerless,
   labelOf,
   normalize,
   type Options,

@@ -16,7 +16,7 @@ export interface KindSpec {
   readonly role: KindRole
   /** The process that its nodes run, unless they consume a queue or form a replication group. */
   readonly process: string
-  /** Overrides the defaults of its options. */
+  /** Overrides the defaults of its options. Stored designs omit them, so a change needs a migration. */
   readonly defaults: Readonly<Record<string, number>>
   /** The price of one node in a challenge. */
   readonly unitCost?: UnitCost
@@ -42,7 +42,7 @@ export const KINDS: readonly KindSpec[] = [
     name: 'api',
     role: 'server',
     process: 'service',
-    defaults: { workers: 4, serviceUs: 20 * MS },
+    defaults: { workers: 8, serviceUs: 4 * MS },
     unitCost: { title: 'Service server', cost: 10 },
   },
   {
@@ -60,7 +60,7 @@ export const KINDS: readonly KindSpec[] = [
     name: 'db',
     role: 'store',
     process: 'store',
-    defaults: { workers: 8, serviceUs: 10 * MS },
+    defaults: { workers: 8, serviceUs: 400 },
     unitCost: { title: 'Database node', cost: 20 },
   },
   {
@@ -96,7 +96,7 @@ export const KINDS: readonly KindSpec[] = [
     name: 'rate-limiter',
     role: 'router',
     process: 'balancer',
-    defaults: { ...FORWARDER, rateLimit: 1_000 },
+    defaults: { ...FORWARDER, rateLimit: 10_000 },
     unitCost: { title: 'Rate limiter', cost: 5 },
   },
 ]

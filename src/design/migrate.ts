@@ -1,9 +1,12 @@
-// Migrates the components of an older design, which hold copies of product defaults that gave wrong results. These
-// tables are frozen: a later change to a product needs a new design version.
+// Migrates the components of an older design. They keep the capacities that they had by default, and their copies of
+// product defaults that gave wrong results are corrected. These tables are frozen: a later change to a default or a
+// product needs a new design version.
 
 import { MS, S } from '../kit/util/time.ts'
-import type { Component, OptionValue } from './design.ts'
+import { type Component, type Design, isServerless, type Options, type OptionValue } from './design.ts'
+import type { Kind } from './kinds.ts'
 import { optionsOfKind } from './options/catalog.ts'
+import { findProduct } from './products/catalog.ts'
 
 /** By option, its new value, and the earlier wrong one if the product had any. */
 type Changes = Readonly<Record<string, readonly [right: OptionValue, wrong?: OptionValue]>>
@@ -41,9 +44,48 @@ const SIZED_BY: Readonly<Record<string, readonly string[]>> = {
   serviceUs: ['capacity'],
 }
 
-export function migrateProduct(component: Component, version: number): Component {
-  const tables = [...(version < 4 ? [VERSION_4] : []), ...(version < 5 ? [VERSION_5] : [])]
-  return tables.reduce(applyTable, component)
+/** The defaults up to version 4, at which a few hundred requests per second overload a server. */
+const OLD_CAPACITIES: Partial<Record<Kind, Options>> = {
+  service: { workers: 4, serviceUs: 20 * MS },
+  store: { workers: 8, serviceUs: 10 * MS },
+  limiter: { rateLimit: 1_000 },
+}
+
+const MANAGED_DATABASES = `spanner bigtable firestore cosmosdb planetscale timestream pinecone algolia efs
+  bigquery redshift snowflake synapse druid pinot`
+const toIds = (list: string): ReadonlySet<string | undefined> => new Set(list.split(/\s+/))
+const HAD_1000_WORKERS = toIds(`${MANAGED_DATABASES} dynamodb provider client-devices`)
+const HAD_NO_SERVICE_TIME = toIds(`${MANAGED_DATABASES} elasticsearch opensearch solr vespa
+  lambda cloud-functions cloud-run azure-functions cloudflare-workers vercel-functions netlify-functions`)
+
+/** Migrates a component that was stored as JSON. */
+export function migrateComponent(component: Component, version: number): Component {
+  if (version >= 5) return component
+  return withOldCapacity([...(version < 4 ? [VERSION_4] : []), VERSION_5].reduce(applyTable, component))
+}
+
+/** Text omits what a product brings. Takes today's options, and returns those with the size that it had up to version 4. */
+export function toOldPreset(preset: Options, id: string | undefined): Options {
+  const { serviceUs: _, ...untimed } = preset
+  const workers = HAD_1000_WORKERS.has(id) ? 1_000 : findProduct(id)?.options.workers
+  return { ...(HAD_NO_SERVICE_TIME.has(id) ? untimed : preset), ...(workers && { workers }) }
+}
+
+/** States the capacity that the component had by default up to version 4. */
+export function withOldCapacity(component: Component): Component {
+  const { kind, options } = component
+  const { workers, serviceUs, ...others } = OLD_CAPACITIES[kind] ?? {}
+  const omitted = {
+    // A function's workers follow from its concurrency limit, and a capacity states the service time.
+    ...(workers && !isServerless(component) && { workers }),
+    ...(serviceUs && !('capacity' in options) && { serviceUs }),
+    ...others,
+  }
+  return { ...component, options: { ...omitted, ...options } }
+}
+
+export function withOldCapacities(design: Design): Design {
+  return { ...design, components: design.components.map(withOldCapacity) }
 }
 
 function applyTable(component: Component, table: Table): Component {

@@ -25,7 +25,7 @@ import {
 import { checkName } from './edit.ts'
 import { KINDS } from './kinds.ts'
 import { MAX_SAMPLE } from './limits.ts'
-import { migrateProduct } from './migrate.ts'
+import { migrateComponent } from './migrate.ts'
 import { describeHome, hopOptions, OPERATION_IDS, operationsAt } from './operations.ts'
 import { connectionOptions, optionsOfKind } from './options/catalog.ts'
 import { FLOW_OPTIONS } from './options/flows.ts'
@@ -112,7 +112,7 @@ export function checkDesign(data: unknown): Result<Design> {
   const design = (flows.length === 0 ? rest : shaped.value) as Design
   const [error] = findErrors(design)
   if (error !== undefined) return { ok: false, error }
-  const components = design.components.map((each) => migrateProduct(each, rest.version))
+  const components = design.components.map((each) => migrateComponent(each, rest.version))
   return { ok: true, value: normalize({ ...design, version: DESIGN_VERSION, components }) }
 }
 

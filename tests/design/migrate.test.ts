@@ -2,8 +2,10 @@
 
 import { expect, test } from 'vitest'
 import { sim } from '../../sims/load/sim.ts'
-import type { Options } from '../../src/design/design.ts'
+import type { Design, Options } from '../../src/design/design.ts'
+import type { Kind } from '../../src/design/kinds.ts'
 import { findProduct } from '../../src/design/products/catalog.ts'
+import { omit } from '../../src/design/products/resolve.ts'
 import { checkDesign } from '../../src/design/schema.ts'
 import { findPlace, stockDocument } from '../../src/document/document.ts'
 import { readRun, writeFile } from '../../src/document/links/link.ts'
@@ -47,9 +49,18 @@ function storedIn(version: number, type: string, own: Options = {}) {
 
 const optionsOf = (data: unknown) => need(checkDesign(data)).components[1]!.options
 
-test.each(Object.keys(RELEASED))('a version 3 %s opens like a new one, as JSON and as text', (type) => {
-  expect([need(checkDesign(storedIn(3, type))), designOf(type, 3)]).toEqual([designOf(type), designOf(type)])
-})
+/** What a database had by default up to version 4. */
+const DATABASE = { workers: 8, serviceUs: 10_000 }
+
+test.each(Object.keys(RELEASED))(
+  'a version 3 %s opens like a new one of its old size, as JSON and as text',
+  (type) => {
+    const stored = need(checkDesign(storedIn(3, type)))
+    const withoutSize = ({ components }: Design) => omit(components[1]!.options, ['workers', 'serviceUs'])
+    expect(stored).toEqual(designOf(type, 3))
+    expect(withoutSize(stored)).toEqual(withoutSize(designOf(type)))
+  },
+)
 
 test.each<[string, Options]>([
   ['rabbitmq', { visibilityUs: 5_000_000 }],
@@ -64,6 +75,7 @@ test.each([{ serviceUs: 200 }, { capacity: 5_000 }])(
   'a Redis that was sized by %o keeps its capacity',
   (own) => {
     expect(optionsOf(storedIn(3, 'redis [as=database]', own))).toEqual({
+      workers: DATABASE.workers,
       replication: 'async',
       failoverUs: 30_000_000,
       servesWithoutLease: true,
@@ -74,7 +86,7 @@ test.each([{ serviceUs: 200 }, { capacity: 5_000 }])(
 )
 
 test.each([
-  ['redis [as=database]', { persistIntervalUs: 60_000_000 }],
+  ['redis [as=database]', { ...DATABASE, persistIntervalUs: 60_000_000 }],
   ['rabbitmq', { requeueOnDisconnect: true }],
   ['redis', {}],
   ['nginx', {}],
@@ -102,7 +114,7 @@ test.each([
       design: old,
       draft,
     } as never)
-    const design = designOf(type)
+    const design = designOf(type, version)
     expect(await readRun(file, [sim])).toMatchObject({
       problem: null,
       document: { v: 9, design, draft: { design } },
@@ -116,13 +128,25 @@ const ADDED: Readonly<Record<string, Options>> = {
   rabbitmq: { requeueOnDisconnect: true },
 }
 
+/** The default capacities of version 4, which a migrated design states. */
+function listOldDefaults(kind: Kind, options: Options): Options {
+  const byKind = {
+    service: { workers: 4, serviceUs: 20_000 },
+    store: DATABASE,
+    limiter: { rateLimit: 1_000 },
+  }
+  const replaced = [options.capacity ? 'serviceUs' : '', options.concurrencyLimit ? 'workers' : '']
+  return omit(byKind[kind] ?? {}, replaced)
+}
+
 // The data was recorded from the release of version 4, and must never be regenerated.
 test.each([3, 4])(
   'version %i text leaves the same options of each product implicit as it did when released',
   (version) => {
     for (const [type, { count, options }] of Object.entries(RELEASED_TEXT)) {
       const [it] = boardOf(`design ${version}; it: ${type}`).design.components
-      expect.soft([it!.count, it!.options], type).toEqual([count, { ...options, ...ADDED[type] }])
+      const sized = { ...listOldDefaults(it!.kind, options), ...options, ...ADDED[type] }
+      expect.soft([it!.count, it!.options], type).toEqual([count, sized])
     }
   },
 )

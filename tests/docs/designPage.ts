@@ -24,7 +24,7 @@ export function designTextPage(): string {
 function defaultOf(spec: OptionSpec, kind: Kind): string {
   const options = spec.modes && kind === 'store' ? `[replication=${spec.modes[0]}]` : ''
   const { components, connections } = describeDesign(
-    boardOf(`design 3; it: ${kind} ${options}; other: service; it -> other`).design,
+    boardOf(`design 5; it: ${kind} ${options}; other: service; it -> other`).design,
   )
   const { value, text } = [...components[0]!.options, ...connections[0]!.options].find(
     ({ key }) => key === spec.key,

@@ -5,6 +5,7 @@ import type { Kind } from '../../src/design/kinds.ts'
 import { optionsOfKind } from '../../src/design/options/catalog.ts'
 import { findProduct, PRODUCT_FAMILIES } from '../../src/design/products/catalog.ts'
 import type { ProductFamily } from '../../src/design/products/family.ts'
+import { omit } from '../../src/design/products/resolve.ts'
 import { printValue } from '../../src/design/text/values.ts'
 import { optionName } from '../../src/design/text/vocabulary.ts'
 import { section, withGenerated } from './pages.ts'
@@ -110,11 +111,16 @@ export function productsPage(): string {
 }
 
 function describeFamily(family: ProductFamily): string {
-  const shared = listSettings(family.kind, family.options, family.products[0]!.id)
+  const [first] = family.products
+  const shared = listSettings(
+    family.kind,
+    family.options,
+    omit(SOURCES[first!.id] ?? {}, Object.keys(first!.options ?? {})),
+  )
   const rows = family.products.map(({ id, options = {}, note = '' }) => {
     const { title, names } = findProduct(id)!
     const others = names.filter((name) => name !== id.replaceAll('-', ''))
-    const differences = [listSettings(family.kind, options, id), note].filter(Boolean).join('. ')
+    const differences = [listSettings(family.kind, options, SOURCES[id]), note].filter(Boolean).join('. ')
     return `| ${title} | \`${id}\` | ${others.join(', ')} | ${differences} |`
   })
   return section(family.title, [
@@ -126,12 +132,12 @@ function describeFamily(family: ProductFamily): string {
   ])
 }
 
-function listSettings(kind: Kind, options: Options, id: string): string {
+function listSettings(kind: Kind, options: Options, sources: Options = {}): string {
   return [...new Set([...optionsOfKind(kind), ...optionsOfKind('store')])]
     .filter(({ key }) => key in options)
     .map((spec) => {
       const text = `\`${optionName(spec)}=${printValue(spec, options[spec.key]!)}\``
-      const source = SOURCES[id]?.[spec.key]
+      const source = sources[spec.key]
       return source === undefined ? text : `[${text}](${source})`
     })
     .join(', ')

@@ -1,6 +1,5 @@
 // Builds the designs of built-in scenarios from design text. Their nodes are part of every stored run of the scenario.
 
-import { stateCapacities } from '../../../src/design/builtInCapacity.ts'
 import type { Design } from '../../../src/design/design.ts'
 import type { CallPlan } from '../../../src/design/plan.ts'
 import { CALL_TEMPLATE } from '../../../src/design/planTemplates.ts'
@@ -21,17 +20,23 @@ interface ScenarioFields extends Omit<Scenario, 'topology'> {
   readonly adjustNodes?: (nodes: Nodes) => Nodes
 }
 
+/**
+ * Lessons, questions and challenges have the small default capacities of version 4, so that every request of an overload
+ * can be drawn. Released runs depend on them.
+ */
+export const BUILT_IN_HEADER = 'design 4'
+
 /** `statements` is design text without its header. Throws if it is invalid. */
-export function parseStatements(statements: string): Design {
-  const parsed = parseBoard(`${HEADER}\n${statements}`)
+export function parseStatements(statements: string, header: string = HEADER): Design {
+  const parsed = parseBoard(`${header}\n${statements}`)
   if (!parsed.ok) throw new Error(`assertion failed: ${statements}: ${parsed.error}`)
   return parsed.value.design
 }
 
 /** A design that states a sample is at a real product's size, and has the default capacities of new components. */
 export function parseBuiltIn(statements: string): Design {
-  const design = parseStatements(statements)
-  return design.sample === undefined ? stateCapacities(design) : design
+  const design = parseStatements(statements, BUILT_IN_HEADER)
+  return design.sample === undefined ? design : parseStatements(statements)
 }
 
 /** The complete text of a built-in design, as users see it. */

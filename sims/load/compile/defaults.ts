@@ -10,6 +10,7 @@ import {
   distanceBetween,
   isCacheKind,
   isRouterKind,
+  isServerless,
   type Kind,
   type Options,
   type OptionValue,
@@ -70,10 +71,6 @@ export function optionsInEffect(component: Component, wired: Wired): Options {
 /** A write passes through a CDN without purging it, unless the design asks for invalidation. Grammar 2 runs as released. */
 function cdnDefaults({ broadcastInvalidation }: Options, { version }: Design): Options {
   return broadcastInvalidation || version === undefined ? {} : { writePolicy: 'ttl' }
-}
-
-export function isServerless({ options }: Component): boolean {
-  return options.managed === true && Number(options.concurrencyLimit) > 0
 }
 
 /** Every invocation gets an instance of its own, which it holds while it waits for calls. The rest are throttled. */

@@ -6,6 +6,7 @@ import {
   disconnect,
   isElected,
   isQueueKind,
+  isServerless,
   labelOf,
   setCount,
   setOption,
@@ -14,7 +15,7 @@ import { labelIn } from '../../../src/design/naming.ts'
 import { endOf, findStopsFrom, startOf } from '../../../src/design/visits.ts'
 import { joinWithAnd } from '../../../src/kit/index.ts'
 import { findBackupProblem } from './backups.ts'
-import { isAutoscaled, isServerless, type Wired } from './defaults.ts'
+import { isAutoscaled, type Wired } from './defaults.ts'
 import { hasFlows, reachableHops } from './flowCalls.ts'
 import { fixOf, type Problem } from './problem.ts'
 import { findStreamProblem } from './streams.ts'

@@ -10,6 +10,7 @@ import {
   isManaged,
   isQueueKind,
   isRouterKind,
+  isServerless,
   labelOf,
   type Notice,
   warning,
@@ -19,7 +20,7 @@ import { exp, pluralize } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { checkChangedKeyspaces } from './changeKeyspace.ts'
 import { countUnits, hasStrictSync } from './databases.ts'
-import { callOptionsInEffect, isServerless, type Wired } from './defaults.ts'
+import { callOptionsInEffect, type Wired } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'
 import { hasFlows } from './flowCalls.ts'
 import { checkCapture, findFlowWarnings } from './flowWarnings.ts'

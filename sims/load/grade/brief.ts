@@ -1,7 +1,6 @@
 // Writes the text of a challenge. Figures come from the challenge's data, so the text always matches what is graded.
 
 import { ACTIONS } from '../../../src/design/actions.ts'
-import { stateCapacity } from '../../../src/design/builtInCapacity.ts'
 import {
   type ChallengeBrief,
   type Component,
@@ -10,6 +9,7 @@ import {
   formatOption,
 } from '../../../src/design/index.ts'
 import { KINDS, kindSpecOf } from '../../../src/design/kinds.ts'
+import { withOldCapacity } from '../../../src/design/migrate.ts'
 import { kindName } from '../../../src/design/text/vocabulary.ts'
 import { formatThousands, joinWithAnd, type Scenario } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
@@ -142,11 +142,10 @@ function describeOptions(component: Component): string {
 }
 
 function describeServer(challenge: Challenge, kind: 'service' | 'store'): string {
-  const server = stateCapacity(serverOf(challenge, kind))
-  // A design may choose its queue size, so the brief does not list one.
-  const { queueSize: _, ...options } = server.options
+  const server = withOldCapacity(serverOf(challenge, kind))
+  const { options } = server
   const capacityPerS = (Number(options.workers) * S) / Number(options.serviceUs)
-  return `${kindSpecOf(kind).unitCost!.title}: ${describeOptions({ ...server, options })} (${formatThousands(Math.round(capacityPerS))} req/s)`
+  return `${kindSpecOf(kind).unitCost!.title}: ${describeOptions(server)} (${formatThousands(Math.round(capacityPerS))} req/s)`
 }
 
 function describeGiven(given: Given): string {

@@ -1,7 +1,6 @@
 // Applies a challenge's fixed conditions to a design: the traffic, the capacity of each server, and external
 // components. Every overridden value is reported.
 
-import { stateCapacity } from '../../../src/design/builtInCapacity.ts'
 import {
   type Component,
   componentOptions,
@@ -14,6 +13,7 @@ import {
   USERS_OPTIONS,
   withZoneDistances,
 } from '../../../src/design/index.ts'
+import { withOldCapacity } from '../../../src/design/migrate.ts'
 import { FLOW_DEFAULTS } from '../../../src/design/options/flows.ts'
 import { findProduct } from '../../../src/design/products/catalog.ts'
 import { isSameJson, joinWithAnd } from '../../../src/kit/index.ts'
@@ -56,7 +56,7 @@ export function applyConditions(challenge: Challenge, written: Wired): Result<Co
   const before: GradedDesign = { challenge, design: matched.value, wires: wireDesign(matched.value) }
   const components = before.design.components
     .map((each) => fixComponent(each, before, workload))
-    .map((each) => (challenge.sample === undefined ? stateCapacity(each) : each))
+    .map((each) => (challenge.sample === undefined ? withOldCapacity(each) : each))
   const fixed = normalize({ ...before.design, components, distances: workload.distances })
   const design = withZoneDistances(fixed)
   const after = { design, wires: wireDesign(design) }

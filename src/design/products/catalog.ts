@@ -1,7 +1,8 @@
 // The product table. Choosing a product copies its options into the component, but design text omits them, so a change
 // to a released product's options needs a migration.
 
-import type { Options } from '../design.ts'
+import { S } from '../../kit/util/time.ts'
+import type { Options, OptionValue } from '../design.ts'
 import type { Kind } from '../kinds.ts'
 import { componentOptions, keepOptions } from '../options/catalog.ts'
 import { DATA_FAMILIES } from './databases.ts'
@@ -47,5 +48,16 @@ export function productOptions({ kind, family, options: all }: Product, own: Opt
   const applicable = specs.filter(
     ({ key }) => (key !== 'serviceUs' || !('capacity' in own)) && (key !== 'brokers' || !own.managed),
   )
-  return { ...keepOptions(options, applicable), ...own }
+  return { ...keepOptions(sizeForCapacity(options, own.capacity), applicable), ...own }
+}
+
+/**
+ * A product's options, with only as many workers as the capacity needs at its service time. Spread over the ample
+ * workers of a managed service, a low capacity would mean a service time of seconds.
+ */
+export function sizeForCapacity(options: Options, capacity: OptionValue | undefined): Options {
+  const { workers, serviceUs } = options
+  if (!capacity || !workers || !serviceUs) return options
+  const needed = Math.ceil((Number(capacity) * Number(serviceUs)) / S)
+  return { ...options, workers: Math.min(Number(workers), needed) }
 }

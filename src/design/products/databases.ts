@@ -21,7 +21,7 @@ const SHARED_STORAGE: ProductFamily = {
 const MANAGED_DATABASE: ProductFamily = {
   title: 'Managed database',
   kind: 'store',
-  options: MANAGED,
+  options: { ...MANAGED, serviceUs: 10 * MS },
   note: 'One node stands for the replicated service, with ample capacity and strongly consistent reads. Crashing it is a provider outage.',
   products: [
     {
@@ -187,7 +187,11 @@ const LEADERLESS: ProductFamily = {
 const SEARCH_INDEX: ProductFamily = {
   title: 'Search index',
   kind: 'store',
-  options: { replication: 'sync', replicas: 1 }, // Elasticsearch's `number_of_replicas`.
+  options: {
+    replication: 'sync',
+    replicas: 1, // Elasticsearch's `number_of_replicas`.
+    serviceUs: 4 * MS, // Assumed: a search costs ten lookups by key.
+  },
   note: 'Each shard has a sync replica, as in Elasticsearch. A query reads one key from one shard and sees a write at once: scatter-gather and the refresh interval are not simulated.',
   maxGroupSize: 3,
   products: [
@@ -201,8 +205,8 @@ const SEARCH_INDEX: ProductFamily = {
 const WAREHOUSE: ProductFamily = {
   title: 'Analytics warehouse',
   kind: 'store',
-  options: MANAGED,
-  note: 'One node stands for the replicated cluster. Real scans take far longer than the default service time, and few run at once, so set that and the workers.',
+  options: { ...MANAGED, serviceUs: 10 * MS },
+  note: 'One node stands for the replicated cluster. Real scans take far longer than its 10 ms, and few run at once, so set the service time and the workers.',
   products: [
     { id: 'bigquery', title: 'BigQuery' },
     { id: 'redshift', title: 'Redshift' },
@@ -218,8 +222,7 @@ const OBJECT_STORE: ProductFamily = {
   kind: 'store',
   role: 'object-store',
   options: {
-    managed: true,
-    workers: 10_000,
+    ...MANAGED,
     serviceUs: 150 * MS, // S3 takes a consistent 100 to 200 ms for a small object.
     distribution: 'constant',
     wholeObjects: true,

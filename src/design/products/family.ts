@@ -51,8 +51,8 @@ export interface Product {
   readonly instances?: Instances
 }
 
-/** The provider scales a managed service, so its workers are never the bottleneck. */
-export const MANAGED = { managed: true, workers: 1_000 }
+/** The provider scales a managed service, so it has as many workers as a node can have. */
+export const MANAGED = { managed: true, workers: 10_000 }
 
 /** The service that stands for a native subscription to pub/sub. It only passes messages on, so it must not limit them. */
 export const SUBSCRIPTION = { ...MANAGED, serviceUs: MS }

@@ -1,7 +1,6 @@
 // Turns what an input says about a component into the component. Free text, diagrams and the product picker all end here,
 // so a product and a count mean the same in each.
 
-import { S } from '../../kit/util/time.ts'
 import { groupSizeOf, modeOf, type ReplicationMode, replicationOf } from '../database.ts'
 import { type Component, EMPTY_DESIGN, labelOf, normalize, type Options } from '../design.ts'
 import { type DesignEditResult, setCount, setOption } from '../edit.ts'
@@ -50,7 +49,6 @@ const SIZE_OPTIONS = ['replication', 'shards', ...COPY_OPTIONS, ...SCALING_OPTIO
 const SHARDED = /(?<!\b(?:not|non|no)[ -])\b(?:sharded|sharding|partitioned (?:by|on))\b/i
 const MULTI_AZ = /(?<!\b(?:not|non|no)[ -])\bmulti[ -]?az\b/i
 const MIN_MAJORITY_GROUP = 3
-const ASSUMED_SERVICE_US = 10_000
 
 export function resolveComponent(stated: Description): Resolved {
   const { name, label, kind, product, placement } = stated
@@ -176,12 +174,7 @@ function sizeManaged(usual: Options, description: Description): Sizing {
   const remark = `${titleOf(description)} is a managed service, so its provider scales it. One node stands for all its servers, shards and replicas.`
   const remarks = isSized ? [remark] : []
   if ('workers' in stated) options.workers = Number(stated.workers) * servers
-  if ('capacity' in stated) {
-    options.capacity = Number(stated.capacity) * servers
-    // With the product's ample workers, a low capacity would mean a service time of many seconds.
-    const workers = (options.capacity * Number(usual.serviceUs ?? ASSUMED_SERVICE_US)) / S
-    options.workers ??= Math.min(specOf('workers').max, Math.ceil(workers))
-  }
+  if ('capacity' in stated) options.capacity = Number(stated.capacity) * servers
   return { options, remarks }
 }
 
@@ -274,7 +267,8 @@ function configure(plain: Component, { options, count, remarks: guesses }: Sizin
   }
   // A capacity takes precedence over a service time, and setting either clears the other.
   const applicable = 'capacity' in options ? omit(options, ['serviceUs']) : options
-  for (const { key } of optionsOfKind(kind))
+  // It comes first, because setting it resizes a product's workers, which the input can also state.
+  for (const key of new Set(['capacity', ...optionsOfKind(kind).map((spec) => spec.key)]))
     if (key in applicable) apply(setOption(design, name, key, applicable[key]!))
   const [configured] = design.components as [Component]
   if (count === undefined || count === configured.count) return { component: configured, remarks }

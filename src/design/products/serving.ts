@@ -111,7 +111,11 @@ const ASSUMED_LIMIT = 'The limit is an assumption. The real one depends on the p
 const SERVERLESS: ProductFamily = {
   title: 'Serverless',
   kind: 'service',
-  options: { managed: true, concurrencyLimit: 1_000 }, // Lambda's default quota.
+  options: {
+    managed: true,
+    concurrencyLimit: 1_000, // Lambda's default quota.
+    serviceUs: 20 * MS, // Assumed, with the overhead of an invocation.
+  },
   note: 'It scales out at once, up to its concurrency limit, and throttles the rest. Cold starts are not simulated.',
   products: [
     {

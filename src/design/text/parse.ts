@@ -149,7 +149,6 @@ function checkHeader(root: TextNode): void {
   const first = root.children.find(({ type }) => type !== 'Comment') ?? root
   if (first.type !== 'Header')
     fail(first, `Design text starts with the line “${HEADER}”`, insertAt(0, `${HEADER}\n`, `Add ${HEADER}`))
-  // Text omits what a product brings, so an older version needs no migration.
   if (!READABLE_VERSIONS.map(String).includes(childOf(first, 'Quantity')?.text ?? ''))
     fail(
       first,
@@ -198,7 +197,8 @@ function readDesign(
 ): Design {
   const read = <T>(type: string, reader: (node: TextNode) => T) =>
     readEach(childrenOf(root, type), problems, reader)
-  const components = read('Component', readComponent)
+  const isOld = Number(childOf(childOf(root, 'Header')!, 'Quantity')!.text) < 5
+  const components = read('Component', (node) => readComponent(node, isOld))
   const regions = regionsOf({ components })
   const distances: Distance[] = []
   if (problems.length === 0)

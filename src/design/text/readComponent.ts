@@ -13,6 +13,7 @@ import {
 } from '../design.ts'
 import { isQueueKind, KINDS, type Kind, nounOf } from '../kinds.ts'
 import { kindOfName } from '../kindWords.ts'
+import { toOldPreset, withOldCapacity } from '../migrate.ts'
 import { MAX_BROKERS } from '../options/brokers.ts'
 import { keepOptions, optionsOfKind } from '../options/catalog.ts'
 import { findProduct, PRODUCTS } from '../products/catalog.ts'
@@ -82,7 +83,8 @@ function failType(word: TextNode): never {
   failUnknown(word, 'kind or product', names, meant)
 }
 
-export function readComponent(node: TextNode): Component {
+/** `isOld` means text of version 4 or earlier, which had other default capacities. */
+export function readComponent(node: TextNode, isOld: boolean): Component {
   const name = readName(childOf(node, 'Name')!)
   for (const [clause, noun] of Object.entries(CLAUSES)) {
     const [, second] = childrenOf(node, clause)
@@ -90,12 +92,12 @@ export function readComponent(node: TextNode): Component {
       fail(second, `${name} has a second ${noun}, ${quote(second.text)}. Keep only one`, remove(second))
   }
   const type = readType(node)
-  const { count, options } = readCount(node, type, readComponentOptions(node, type))
+  const { count, options } = readCount(node, type, readComponentOptions(node, type, isOld))
   const label = childOf(node, 'String')
   if (label?.text === '""')
     fail(label, `The label of ${name} is empty. Write one, or remove the quotes`, remove(label))
   const placement = readPlacement(childOf(node, 'Placement'), count)
-  return {
+  const component = {
     name,
     ...(label && { label: readString(label, MAX_LABEL_LENGTH) }),
     ...type,
@@ -103,9 +105,10 @@ export function readComponent(node: TextNode): Component {
     placement,
     options,
   }
+  return isOld ? withOldCapacity(component) : component
 }
 
-function readComponentOptions(node: TextNode, { kind, product }: ComponentType): Options {
+function readComponentOptions(node: TextNode, { kind, product }: ComponentType, isOld: boolean): Options {
   const nodes = listOptions(node)
   takeOption(nodes, 'as')
   for (const option of nodes.values()) {
@@ -124,7 +127,7 @@ function readComponentOptions(node: TextNode, { kind, product }: ComponentType):
     nodes.has('replication') ? { ...own, replication: modeOf(own) } : own,
   )
   const unstated = optionsOfKind(kind).filter((spec) => !nodes.has(optionName(spec)))
-  const options = { ...keepOptions(preset, unstated), ...own }
+  const options = { ...keepOptions(isOld ? toOldPreset(preset, product) : preset, unstated), ...own }
   if (kind === 'store') checkReplication(node, nodes, options)
   return options
 }

@@ -3,6 +3,7 @@
 
 import type { Board } from '../canvas.ts'
 import { type Design, findComponent } from '../design.ts'
+import { DESIGN_VERSION } from '../version.ts'
 import { analyze } from './parse.ts'
 import { printBoard, printConnections, printStatements, SECTIONS, type Section } from './print.ts'
 import { applyChanges, type TextChange } from './problem.ts'
@@ -25,6 +26,16 @@ export function updateText(text: string, board: Board): TextChange[] {
   const printed = printBoard(board)
   if (old === null) return [findChange(text, printed)]
   const root = parseSyntax(text)
+  const header = childOf(root, 'Header')!
+  const version = childOf(header, 'Quantity')!
+  if (version.text !== String(DESIGN_VERSION) && printBoard(old) !== printed) {
+    // Text is printed for today's defaults, so an edit upgrades it. The version keeps its length, and so the offsets hold.
+    const upgrade = { from: version.from, to: version.to, insert: String(DESIGN_VERSION) }
+    const changes = updateText(applyChanges(text, [upgrade]), board)
+    return changes.some(({ from }) => from < version.to)
+      ? [rewriteWhole(root, '', printed)]
+      : [upgrade, ...changes]
+  }
   const [before, after] = [printStatements(old), printStatements(board)]
   for (const rewrite of [rewritePart, rewriteWhole]) {
     const changes = SECTIONS.flatMap((section) =>

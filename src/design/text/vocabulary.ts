@@ -3,7 +3,7 @@
 import type { Options } from '../design.ts'
 import { KINDS, type Kind } from '../kinds.ts'
 import type { Choice, OptionSpec } from '../options/spec.ts'
-import { findProduct, productOptions } from '../products/catalog.ts'
+import { findProduct, productOptions, sizeForCapacity } from '../products/catalog.ts'
 
 export const IDENTIFIER = /^[\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}\p{N}_]+)*$/u
 
@@ -35,5 +35,6 @@ export function inheritedOptions(id: string | undefined, kind: Kind, own: Option
   const product = findProduct(id)
   if (!product) return {}
   const applicable = productOptions({ ...product, kind }, own)
-  return Object.fromEntries(Object.entries(product.options).filter(([key]) => key in applicable))
+  const sized = sizeForCapacity(product.options, own.capacity)
+  return Object.fromEntries(Object.entries(sized).filter(([key]) => key in applicable))
 }

@@ -100,7 +100,7 @@ test('a balancer pools copies of a server, and routes to different services', ()
 test('a stated rate is divided, and otherwise a slow service lowers the rate', () => {
   const ratesOf = (source: string) => read(source).board.design.flows!.map(({ options }) => options.rate)
   expect(ratesOf('U["Users (900 req/s)"] --> gateway --> a & b')).toEqual([450, 450])
-  expect(ratesOf('Users --> gateway --> a & b["b (500ms)"]')).toEqual([50, 4])
+  expect(ratesOf('Users --> gateway --> a & b["b (500ms)"]')).toEqual([50, 8])
 })
 
 test('free text gets flows only where paths differ', () => {

@@ -9,7 +9,7 @@ import { analyze, parseBoard } from '../../../src/design/text/parse.ts'
 import { choiceName, IDENTIFIER, optionName } from '../../../src/design/text/vocabulary.ts'
 import { boardOf, SHOP } from './boards.ts'
 
-const START = 'design 3\nu: users; api: service; a: service; b: service; db: database\n'
+const START = 'design 5\nu: users; api: service; a: service; b: service; db: database\n'
 const inFlow = (body: string) => `flow f from u { ${body} }`
 const designOf = (text: string) => boardOf(START + text).design
 

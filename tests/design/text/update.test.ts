@@ -42,6 +42,14 @@ test.each([
   expect(applyChanges(TEXT, updateText(TEXT, boardOf(edited)))).toBe(edited)
 })
 
+test('older text is upgraded by the first edit, and keeps its comments and capacities', () => {
+  const old = 'design 4 # old\nu: users\napi: service # stateless\nu -> api\n'
+  const upgraded = old.replace('4', '5').replace('service', 'service [workers=4, service-time=20ms]')
+  const edited = upgraded.replace('stateless', 'stateless\ndb: database')
+  expect(updateText(old, boardOf(old))).toEqual([])
+  expect(applyChanges(old, updateText(old, boardOf(edited)))).toBe(edited)
+})
+
 test('any text can be updated to any board, and keeps the comments between statements', async () => {
   const property = fc.property(anyBoard, anyBoard, (before, after) => {
     const text = printBoard(before).replace(/\n(?![ }])/g, ' # keep\n')

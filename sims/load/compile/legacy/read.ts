@@ -7,7 +7,7 @@ import { parseDesign } from '../../../../src/design/legacy/grammar2/parse.ts'
 import type { Grammar } from '../../../../src/kit/topology/grammar.ts'
 import { compileDesign } from '../compile.ts'
 import { findMisleadingNames } from './names.ts'
-import { resolveDesign } from './resolve.ts'
+import { resolveStored } from './resolve.ts'
 
 export { resolveText } from './resolve.ts'
 
@@ -16,7 +16,7 @@ export function readNodes(text: string, grammar: Grammar = 1): NodesReading {
   const parsed = parseDesign(text)
   if (!parsed.ok) return parsed
   const completed = completeDesign(parsed.value.design)
-  const { version: _, ...released } = resolveDesign(completed.design)
+  const { version: _, ...released } = resolveStored(completed.design)
   const { nodes, notices, wired } = compileDesign(released)
   if (!nodes.ok) {
     const span = parsed.value.spans.get(nodes.component ?? '') ?? { from: 0, to: text.length }

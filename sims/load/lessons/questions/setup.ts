@@ -1,7 +1,7 @@
 // What the load system's questions share: their design text, their draws, and reading the end of a run.
 
-import { HEADER } from '../../../../src/design/text/detect.ts'
 import { type Intervention, type RandomSource, tell } from '../../../../src/kit/index.ts'
+import { BUILT_IN_HEADER } from '../../compile/builtIn.ts'
 import { isServer } from '../../model/roles.ts'
 import type { ServiceMemory } from '../../model/servers/service.ts'
 import type { Story } from '../../system.ts'
@@ -15,7 +15,7 @@ export const CONSTANT_WORK = 'distribution=constant'
 
 /** The sandbox draws each server with its queue, threads and limiter. `load/own` draws only one card per component. */
 export function sandboxWith(statements: string): { scenario: string; topology: string } {
-  return { scenario: 'load/sandbox', topology: `${HEADER}\n${statements}` }
+  return { scenario: 'load/sandbox', topology: `${BUILT_IN_HEADER}\n${statements}` }
 }
 
 /** Draws again until the variables are acceptable, which is cheaper than discarding their run. */

@@ -52,10 +52,9 @@ export async function buildDraw(
 async function readTopology(stock: Place, text: string): Promise<TopologyPart> {
   if (stock.sim.designs === undefined) return linePart(stock, text, LATEST_GRAMMAR)
   const { parseBoard } = await import('../../../design/text/parse.ts')
-  const { stateCapacities } = await import('../../../design/builtInCapacity.ts')
   const board = parseBoard(text)
   if (!board.ok) throw new Error(`assertion failed: a question has a valid design: ${board.error}`)
-  return { design: stateCapacities(board.value.design) }
+  return { design: board.value.design }
 }
 
 export function runDraw({ family, variables, setup, place, document }: Draw, seed = document.seed): DrawRun {

@@ -61,7 +61,7 @@ function Estimate({ guide, interview }: StepProps) {
   return (
     <form className="interview-task" onSubmit={submit}>
       <StepHeading>Estimate the load</StepHeading>
-      <p className="soft">Round freely, and use no calculator. The debrief has the real figures.</p>
+      <p className="soft">Round freely, and use no calculator. The debrief has the exact figures.</p>
       {guide.estimates.map(({ id, title, facts, unit }) => (
         <label key={id} className="interview-estimate">
           <span>

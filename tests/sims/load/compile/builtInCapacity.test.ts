@@ -13,12 +13,10 @@ import { parseBoard } from '../../../../src/design/text/parse.ts'
 import { registryWith } from '../../../../src/document/registry.ts'
 import { createRandomSource } from '../../../../src/kit/chaos/random.ts'
 import { buildDraw } from '../../../../src/lab/tools/questions/runs.ts'
-import { SHOP } from '../../../../src/ui/features/design/flows/shop.ts'
 import { need } from '../../../design/designs.ts'
 
-const CAPACITY = ['workers', 'serviceUs', 'queueSize', 'threads', 'rateLimit', 'entries', 'partitions']
-/** A queue of a million requests is how a component that only forwards has no limit. */
-const UNLIMITED = [undefined, 0, 1_000_000]
+const CAPACITY = ['workers', 'serviceUs', 'rateLimit']
+const UNLIMITED = [undefined, 0]
 
 const parse = (text: string): Design => need(parseBoard(text)).design
 
@@ -34,10 +32,9 @@ function listDefaultLimits(design: Design): string[] {
   })
 }
 
-test('lessons, prompts and examples state their capacities', () => {
+test('lessons and prompts state their capacities', () => {
   const scenarios = [...sim.scenarios, ...moreScenarios]
   for (const scenario of scenarios) expect(listDefaultLimits(designOf(scenario)!), scenario.id).toEqual([])
-  expect(listDefaultLimits(SHOP.design)).toEqual([])
 })
 
 test('questions state their capacities', async () => {

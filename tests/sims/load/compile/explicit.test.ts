@@ -50,8 +50,9 @@ function writeOutDefaults(design: Design): Design {
   )
 }
 
-test('the defaults are frozen, because stored designs omit them', async () => {
-  const lines = nodesOf(asReleased(EVERY_KIND)).map((node) => `${JSON.stringify(node)}\n`)
+test('a stored design keeps the defaults that it omits', async () => {
+  const stored = need(checkDesign({ ...EVERY_KIND, version: 3 }))
+  const lines = nodesOf(asReleased(stored)).map((node) => `${JSON.stringify(node)}\n`)
   const { components, flows } = describeDesign(SHOP)
   const switchable = components[1]!.options.filter(({ group }) => /Autoscaling|election/.test(group))
   const released = flows[0]!.options.filter(({ key }) => ['rate', 'writes', 'keys', 'action'].includes(key))
@@ -104,13 +105,13 @@ test.each([
   ['users -> lb -> api x3 -> redis; api -> db', {}],
   ['users -[3 retries]-> api', { keys: 0, retries: 3, retryBudget: 0.1 }],
   ['users -> job x2 (fencing) -> etcd', { writes: 1, leaderElection: true, fencing: true, leaseOnly: true }],
-])('resolving %s writes only what differs', (text, options) => {
+])('resolving %s writes only the capacities and what differs', (text, options) => {
   const { components, connections } = need(resolveText(text))
   const { replication: _, ...written } = Object.assign(
     {},
     ...[...components, ...connections].map((each) => each.options),
   )
-  expect(written).toEqual(options)
+  expect(written).toEqual({ workers: expect.any(Number), serviceUs: expect.any(Number), ...options })
 })
 
 test.each([

@@ -4,8 +4,11 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { compileDesign } from '../../../../sims/load/compile/compile.ts'
 import { importFreeText } from '../../../../sims/load/compile/import/freeText.ts'
-import { resolveText } from '../../../../sims/load/compile/legacy/resolve.ts'
+import { resolveDesign } from '../../../../sims/load/compile/legacy/resolve.ts'
 import type { Design } from '../../../../src/design/design.ts'
+import { completeDesign } from '../../../../src/design/legacy/grammar2/complete.ts'
+import { parseDesign } from '../../../../src/design/legacy/grammar2/parse.ts'
+import { withOldCapacities } from '../../../../src/design/migrate.ts'
 import { findProduct } from '../../../../src/design/products/catalog.ts'
 import { listNamedProducts } from '../../../../src/design/products/names.ts'
 import { checkDesign } from '../../../../src/design/schema.ts'
@@ -50,7 +53,10 @@ test('every other released design is uncorrected, and imports with the same node
     .filter(({ design }) => !hasCorrectableProduct(design))
   expect(others.length).toBeGreaterThan(0.6 * sampled.length)
   for (const { text, design } of others)
-    expect(need(compileDesign(withoutFailoverTimes(asReleased(design))).nodes), text).toEqual(nodesOf(text))
+    expect(
+      need(compileDesign(withoutFailoverTimes(asReleased(withOldCapacities(design)))).nodes),
+      text,
+    ).toEqual(nodesOf(text))
 }, 120_000)
 
 test.each([
@@ -67,7 +73,7 @@ test.each([
   'lb (health check every 1s, panic threshold 50%) -> api x4',
 ])('%s needs no correction', (text) => {
   const { design } = need(importFreeText(`users -> ${text}`))
-  expect(need(compileDesign(design).nodes)).toEqual(nodesOf(`users -> ${text}`))
+  expect(need(compileDesign(withOldCapacities(design)).nodes)).toEqual(nodesOf(`users -> ${text}`))
 })
 
 test.each([
@@ -79,7 +85,8 @@ test.each([
   'nginx (eject after 3 errors, panic threshold 0.5%) -> api x4',
 ])('%s keeps what it states', (text) => {
   const { design } = need(importFreeText(`users -> ${text}`))
-  expect(design.components).toMatchObject(need(resolveText(`users -> ${text}`)).components)
+  const stated = resolveDesign(completeDesign(need(parseDesign(`users -> ${text}`)).design).design)
+  expect(design.components).toMatchObject(stated.components)
 })
 
 test.each([

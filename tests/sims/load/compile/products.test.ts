@@ -84,16 +84,16 @@ test.each([
   ['orders:db (Redis)', 'redis [as=database]'],
 ])('%s in free text gets the options of %s', (text, type) => {
   const { design } = need(importFreeText(`users -> ${text}`))
-  expect(design.components[1]!.options).toEqual(designOf(`it: ${type}`).components[1]!.options)
+  expect(design.components[1]!.options).toEqual(designOf(`it: ${type}`, 5).components[1]!.options)
 })
 
 /** Redis is left out, because a database that becomes Redis stays a database. */
 const FIRST_OF_EACH_FAMILY = PRODUCT_FAMILIES.map(
   ({ products }) => products.find(({ id }) => id !== 'redis')!.id,
-).map((id) => [id, designOf(`it: ${id}; users -> it`)] as const)
+).map((id) => [id, designOf(`it: ${id}; users -> it`, 5)] as const)
 
 test.each(PRODUCTS)('$id shows its note, and can become a product of any family', ({ id, note }) => {
-  const design = designOf(`it: ${id}; users -> it`)
+  const design = designOf(`it: ${id}; users -> it`, 5)
   expect(
     compileDesign(design)
       .notices.map(({ text }) => text)

@@ -6,7 +6,7 @@ import { briefOf, failuresOf, grade } from './grading.ts'
 
 const QUEUE = 'q: queue; w: service * 2; push: service'
 const KEYS = { ', idempotency-keys': '' }
-const FEEDS = 'feeds: database [workers=4, service-time=5ms, queue-size=100]'
+const FEEDS = 'feeds: database [workers=4, service-time=5ms]'
 const DECREMENT = 'api -> db.increment [by=-1, min=0]'
 
 /** The challenge, replacements in its first answer, extra declarations, and each failure's metric or wording. */

@@ -12,7 +12,7 @@ const READ_FIRST = { [DECREMENT]: `api -> db.read; ${DECREMENT}` }
 const declare = (text: string) => ({ 'lb: balancer': `lb: balancer; ${text}` })
 
 const NO_COUNTER = {
-  'redis: database [workers=8, service-time=200us, queue-size=100]': '',
+  'redis: database [workers=8, service-time=200us]': '',
   'limiter -> redis [timeout=50ms, optional, shared-limit]': '',
 }
 

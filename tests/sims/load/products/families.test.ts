@@ -61,7 +61,7 @@ test.each(sample(PRODUCTS))('every name of $id gives the same component in every
   const { id, kind, names } = product
   const expected = summarize(need(addAt(kind, null, id).apply(EMPTY_DESIGN)))
   expect(expected).toMatchObject([{ product: id, options: productOptions(product) }])
-  expect(summarize(designOf(`it: ${id}`))).toEqual(expected)
+  expect(summarize(designOf(`it: ${id}`, 5))).toEqual(expected)
   for (const name of names) {
     const calls = callsAround(product, name)
     expect.soft(summarize(fromFreeText(calls)), `${name} in free text`).toEqual(expected)
@@ -103,7 +103,7 @@ test.each([
   const read = summarize(fromDiagram(calls, label))
   expect(read).toMatchObject([expected])
   expect(summarize(fromFreeText(calls))).toEqual(read)
-  const declare = () => summarize(designOf(`it: ${id} * ${count}`))
+  const declare = () => summarize(designOf(`it: ${id} * ${count}`, 5))
   if (['cockroachdb', 'postgres', 'dynamodb'].includes(id)) expect(declare).toThrow()
   else expect(declare()).toEqual(read)
 })

@@ -1,5 +1,6 @@
 // The estimation exercise of a mock interview. The facts and the real figures both come from the graded workload.
 
+import { kindSpecOf } from '../../../../../src/design/kinds.ts'
 import type { EstimateBrief } from '../../../../../src/kit/challenge/brief.ts'
 import { formatThousands, joinWithAnd, MS } from '../../../../../src/kit/index.ts'
 import { estimateLoad } from '../../../../../src/kit/metrics/estimate.ts'
@@ -17,6 +18,7 @@ export function listEstimates(challenge: Challenge): EstimateBrief[] {
   const { name, rate } = flows[0]!
   const { options } = serverOf(challenge, 'store')
   const [workers, serviceUs] = [Number(options.workers), Number(options.serviceUs)]
+  const capacityPerS = (workers * S) / serviceUs
   const daily = flows.map((flow) => `${formatThousands(flow.rate * SECONDS_PER_DAY)} “${flow.name}”`)
   const year = { usersADay: rate, requests: SECONDS_PER_DAY, bytes: ROW_BYTES, writes: 1, peak: 1, years: 1 }
   return [
@@ -37,12 +39,21 @@ export function listEstimates(challenge: Challenge): EstimateBrief[] {
     },
     {
       id: 'capacity',
-      title: 'Capacity of a database server',
-      facts: `It has ${workers} workers, and an operation takes ${serviceUs / MS} ms.`,
+      title: 'Capacity of this challenge’s database server',
+      facts: `It has ${workers} workers, and an operation takes ${serviceUs / MS} ms.${compareWithTypical(capacityPerS)}`,
       unit: 'ops/s',
-      real: (workers * S) / serviceUs,
+      real: capacityPerS,
     },
   ]
+}
+
+/** A candidate must not take the capacity of a scaled-down server for a figure to quote in an interview. */
+function compareWithTypical(capacityPerS: number): string {
+  const { workers, serviceUs } = kindSpecOf('store').defaults
+  const typicalPerS = (workers! * S) / serviceUs!
+  return capacityPerS < typicalPerS
+    ? ` A real server handles about ${formatThousands(typicalPerS)} simple operations per second.`
+    : ''
 }
 
 /** The heaviest traffic of any graded drill. Empty if none raises it. */

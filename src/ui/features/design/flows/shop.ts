@@ -1,9 +1,9 @@
 // An example design: a shop whose browse and checkout flows share a gateway.
 
-import { stateCapacity } from '../../../../design/builtInCapacity.ts'
 import type { Board } from '../../../../design/canvas.ts'
 import { type Component, type Hop, normalize, type Options } from '../../../../design/design.ts'
 import type { Kind } from '../../../../design/kinds.ts'
+import { withOldCapacity } from '../../../../design/migrate.ts'
 import { findProduct, productOptions } from '../../../../design/products/catalog.ts'
 import { DESIGN_VERSION } from '../../../../design/version.ts'
 
@@ -44,7 +44,7 @@ export const SHOP: Board = {
       product('Payments', 'provider', { serviceUs: 60_000 }),
       product('SQS', 'sqs'),
       component('Mailer', 'service'),
-    ].map(stateCapacity),
+    ].map(withOldCapacity),
     connections: [ENTRY, ...BROWSE, ...CHECKOUT].map((hop, step) => ({
       ...hop,
       step,

@@ -15,9 +15,11 @@ import { type Fault, OWN } from '../../compile/running.ts'
 import { S } from '../../running.ts'
 
 /** Semicolons stand for line breaks. The users are declared here. */
-const textOf = (text: string) => `design 3\nusers: users\n${text.replaceAll(';', '\n')}`
+const textOf = (text: string, version: number) =>
+  `design ${version}\nusers: users\n${text.replaceAll(';', '\n')}`
 
-export const designOf = (text: string): Design => need(parseBoard(textOf(text))).design
+/** Version 3 has small default capacities, so a few hundred requests per second overload a server. */
+export const designOf = (text: string, version = 3): Design => need(parseBoard(textOf(text, version))).design
 
 export const warningsOf = (text: string): string[] =>
   compileDesign(designOf(text)).notices.flatMap(({ severity, text }) => (severity === 'warning' ? text : []))
