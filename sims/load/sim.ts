@@ -12,6 +12,7 @@ import { nodesOfDesign } from './compile/compile.ts'
 import { planReconfiguration } from './compile/live.ts'
 import { measureLoads, planLoad } from './compile/load.ts'
 import { describeDesign } from './compile/model.ts'
+import { nodesOfRun, sampleOfRun } from './compile/runSample.ts'
 import { faultProblem } from './faultProblem.ts'
 import { createGraderLoaders } from './grade/challenges/index.ts'
 import { frozenGrammars, loadGrammars } from './grammars.ts'
@@ -49,6 +50,7 @@ import { keyEvents } from './view/keyEvents.ts'
 import { metrics } from './view/metrics.ts'
 import { nodeActions } from './view/nodeActions.ts'
 import { picture } from './view/picture.ts'
+import { describeStandIn } from './view/standIns.ts'
 import { sampleTraffic } from './view/traffic.ts'
 import { operation, words } from './view/words.ts'
 
@@ -188,6 +190,9 @@ export const sim = defineSim<LoadSystem>({
     measureLoads,
     planLoad,
     planReconfiguration,
+    sampleOfRun,
+    nodesOfRun,
+    describeStandIn,
   } satisfies DesignSupport,
   challenges: createGraderLoaders(scenarios),
   practice: () => import('./lessons/practice.ts').then(({ practice }) => practice),

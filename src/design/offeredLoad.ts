@@ -17,6 +17,10 @@ export interface OfferedLoad {
 /** Closed-loop users also wait for each response, which is assumed to take this long. */
 const RESPONSE_US = 10 * MS
 
+export function closedLoopRateOf(people: number, thinkUs: number): number {
+  return (people * S) / (thinkUs + RESPONSE_US)
+}
+
 export function listOfferedLoads({ components, flows }: Design): OfferedLoad[] {
   return components
     .filter(({ kind }) => kind === 'users')
@@ -25,7 +29,7 @@ export function listOfferedLoads({ components, flows }: Design): OfferedLoad[] {
         ...defaultsOf(USERS_OPTIONS, users.options),
         ...users.options,
       }
-      const closed = (Number(concurrentUsers) * S) / (Number(thinkUs) + RESPONSE_US)
+      const closed = closedLoopRateOf(Number(concurrentUsers), Number(thinkUs))
       const own = (flows ?? []).filter(({ from }) => from === users.name)
       return [
         { flow: null, perS: closed + (flows === undefined ? Number(rate) : 0) },

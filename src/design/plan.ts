@@ -399,6 +399,8 @@ export interface UsersPlan extends SampledPlan {
   readonly rate: number
   /** Multiplies `rate` and `people`, as the load slider says. */
   readonly load?: number
+  /** Set by a command that changes the load, and lets the run's sample factor rise to suit it. */
+  readonly canSample?: boolean
   readonly arrivals: 'random' | 'even'
   /** The number of closed-loop users. Each waits for its reply, thinks, and sends the next request. */
   readonly people: number

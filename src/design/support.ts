@@ -1,7 +1,7 @@
 // The functions that a system provides so that its designs can be edited and reported on.
 
-import type { Reconfiguration } from '../kit/engineTypes.ts'
-import type { Command, Plan } from '../kit/index.ts'
+import type { Intervention, Reconfiguration } from '../kit/engineTypes.ts'
+import type { Command, Plan, ScenarioNode } from '../kit/index.ts'
 import type { Load } from '../kit/pictures/flowPicture.ts'
 import type { Scenario } from '../kit/story/scenario.ts'
 import type { Sim } from '../kit/system/sim.ts'
@@ -19,6 +19,9 @@ export interface LiveNode {
   readonly plan: Plan
   readonly ownPlan: Plan
 }
+
+export type PlannedNode = Pick<ScenarioNode, 'id' | 'process' | 'plan'>
+export type RunStart = Pick<Scenario, 'topology' | 'design'>
 
 export interface DesignSupport {
   /** Validates untrusted data. The other functions expect a valid design, which need not be runnable. */
@@ -42,6 +45,12 @@ export interface DesignSupport {
     earlier: readonly Reconfiguration[],
     edited: Design,
   ): Omit<Reconfiguration, 'name'> | null
+  /** The number of real requests behind each simulated one. The run's highest load decides it. */
+  sampleOfRun(start: RunStart, interventions: readonly Intervention[]): number
+  /** The nodes of `start`, with the run's sample factor. */
+  nodesOfRun(start: RunStart, interventions: readonly Intervention[]): Scenario['topology']
+  /** Says what a node stands for, such as "80 of 800 servers". Null if it is a single real server. */
+  describeStandIn(nodes: readonly PlannedNode[], id: string): string | null
   /** Lists the request totals of each component. `truth` is the observer's state. */
   listComponents(scenario: Scenario, truth: unknown): readonly ComponentTotal[]
 }

@@ -407,7 +407,13 @@ export function specOfRun(
 ): WorldSpec {
   const { seed, dice, settings, broken } = document
   const start = startSettings(sim, scenario, settings)
-  return { ...worldSpec(sim, scenario, seed, start, broken, interventions), dice }
+  const topology = designsOf(sim)?.nodesOfRun(scenario, interventions) ?? scenario.topology
+  return { ...worldSpec(sim, { ...scenario, topology }, seed, start, broken, interventions), dice }
+}
+
+/** The number of real requests that each simulated one stands for. */
+export function sampleOfRun({ sim, scenario }: Place, document: RunDocument): number {
+  return designsOf(sim)?.sampleOfRun(scenario, interventionsOf(document, scenario)) ?? 1
 }
 
 /**

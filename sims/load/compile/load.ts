@@ -1,15 +1,17 @@
 // The load slider. It multiplies the users' traffic by a factor of its own, so that it combines with the faults that
 // override their rate or spike a flow, and stays when those are healed.
 
-import { MAX_RATE } from '../../../src/design/index.ts'
+import { MAX_TOTAL_RATE } from '../../../src/design/limits.ts'
+import { closedLoopRateOf } from '../../../src/design/offeredLoad.ts'
 import { type UsersPlan, usersPlan } from '../../../src/design/plan.ts'
 import type { LiveNode } from '../../../src/design/support.ts'
 import { type Command, formatThousands } from '../../../src/kit/index.ts'
 import type { Load } from '../../../src/kit/pictures/flowPicture.ts'
-import { arrivalRateOf, peopleOf, weightOf } from '../model/users/flows.ts'
+import { arrivalRateOf, peopleOf, realPeopleOf, realRateOf, weightOf } from '../model/users/flows.ts'
 
-/** The slider reaches this many times the design's load, and as far below it. */
-const MAX_FACTOR = 10
+/** The slider reaches from a tenth of the design's load to a thousand times it. */
+const MAX_DIVISOR = 10
+const MAX_FACTOR = 1_000
 
 /** The load of the whole design, and then of each flow that has any. */
 export function measureLoads(nodes: readonly LiveNode[], slice: number): readonly Load[] {
@@ -38,7 +40,7 @@ export function planLoad(
     kind: 'plan',
     name: `${flow === null ? '' : `“${flow}” `}load to ${formatLoad(value)} ${unit}`,
     nodes: users.map(({ id }) => id),
-    plan: index === undefined ? change : { flows: { [index]: change } },
+    plan: { ...(index === undefined ? change : { flows: { [index]: change } }), canSample: true },
   }
 }
 
@@ -50,15 +52,22 @@ function measureLoad(users: readonly LiveNode[], flow: string | null, slice: num
   const designed = sum((_, own) => amountOf(own) * shareOf(own, flow))
   const uncapped = sum((plan) => amountOf(plan) * (plan.load ?? 1) * weightOf(plan, flow))
   if (!(designed > 0 && uncapped > 0)) return null
-  const inEffect = isOpenLoop ? arrivalRateOf : peopleOf
+  const [real, capped] = isOpenLoop ? [realRateOf, arrivalRateOf] : [realPeopleOf, peopleOf]
+  const inEffect = (plan: UsersPlan) => ((plan.sample ?? 1) > 1 ? real : capped)(plan)
+  const designedPerS = isOpenLoop
+    ? designed
+    : sum((_, own) => closedLoopRateOf(own.people, own.thinkUs) * shareOf(own, flow))
   return {
     flow,
     unit: isOpenLoop ? 'req/s' : 'users',
     value: sum((plan) => (inEffect(plan) * weightOf(plan, flow)) / (weightOf(plan) || 1)),
     uncapped,
     designed,
-    min: Math.max(designed / MAX_FACTOR, isOpenLoop ? 0 : Math.min(designed, slice)),
-    max: Math.max(designed, Math.min(designed * MAX_FACTOR, MAX_RATE * slice)),
+    min: Math.max(designed / MAX_DIVISOR, isOpenLoop ? 0 : Math.min(designed, slice)),
+    max: Math.max(
+      designed,
+      Math.min(designed * MAX_FACTOR, Math.round((designed * MAX_TOTAL_RATE) / designedPerS)),
+    ),
   }
 }
 

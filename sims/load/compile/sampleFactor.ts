@@ -13,7 +13,7 @@ import { maxSimulatedPartitionsOf } from './streams.ts'
 export const SAMPLED_RATE = 2_000
 /** However costly a request is, fewer would say too little. */
 const MIN_SAMPLED_RATE = 100
-const MAX_SIMULATED_PEOPLE = 10_000
+export const MAX_SIMULATED_PEOPLE = 10_000
 /** A request makes a few calls anyway, and only those beyond count as extra work. */
 const ORDINARY_CALLS = 4
 /** Leaves room for the hottest partitions, which stand for fewer than the others. */
@@ -35,11 +35,16 @@ export function chooseSample(design: Design): number {
 function factorForRate(design: Design): number {
   const perS = offeredRateOf(design)
   if (perS <= MAX_UNSAMPLED_RATE) return 1
-  const workPerS = sum(
-    listOfferedLoads(design),
-    (load) => load.perS * Math.max(1, fanOutOf(load) / ORDINARY_CALLS),
-  )
-  return Math.min(workPerS / SAMPLED_RATE, perS / MIN_SAMPLED_RATE)
+  return Math.min(workRateOf(design) / SAMPLED_RATE, perS / MIN_SAMPLED_RATE)
+}
+
+/** The work of simulating the design's mean request, as a multiple of an ordinary one's. */
+export function costPerRequestOf(design: Design): number {
+  return Math.min(workRateOf(design) / offeredRateOf(design) || 1, SAMPLED_RATE / MIN_SAMPLED_RATE)
+}
+
+function workRateOf(design: Design): number {
+  return sum(listOfferedLoads(design), (load) => load.perS * Math.max(1, fanOutOf(load) / ORDINARY_CALLS))
 }
 
 function fanOutOf({ users, flow }: OfferedLoad): number {

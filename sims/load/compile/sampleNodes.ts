@@ -47,7 +47,7 @@ export function withSample(nodes: readonly ScenarioNode[], sample: number): read
   const calls = nodes.flatMap((node) => Object.values(planOf(node).calls))
   const keyed = new Set(calls.flatMap(({ choose, to }) => (choose === 'key' ? to : [])))
   const servers = rollup(
-    nodes.map(planOf),
+    nodes.filter(({ joinsLater }) => !joinsLater).map(planOf),
     (plans) => sum(plans, ({ standsFor = 1 }) => standsFor),
     ({ box }) => box,
   )

@@ -1,7 +1,6 @@
 // The sandbox's production incidents: a spike in one flow, a hot key and a bad deployment. Each is a set of `degrade`
 // faults. They are not node actions, which the failure search draws from, so that a seed keeps finding the same faults.
 
-import { MAX_RATE } from '../../../src/design/index.ts'
 import { drawsKeys } from '../../../src/design/options/flows.ts'
 import { boxPlan, usersPlan } from '../../../src/design/plan.ts'
 import { listNodes, type Plan, type ScenarioNode } from '../../../src/kit/index.ts'
@@ -45,16 +44,16 @@ function degrade(ids: readonly string[], name: string, plan: Plan): Degradation[
 function listSpikes(users: Group): ScriptedIncident[] {
   const { rate, flows = {} } = usersPlan(users)
   return Object.entries(flows).flatMap(([index, { name, share }]) => {
-    const factor = Math.min(SPIKE_FACTOR, Math.floor(MAX_RATE / (rate * share)))
-    if (rate * share === 0 || factor < 2) return []
+    if (rate * share === 0) return []
     return {
       id: `spike.${index}`,
       title: `Spike “${name}”`,
-      help: `${factor}× traffic in this flow only`,
+      help: `${SPIKE_FACTOR}× traffic in this flow only`,
       endTitle: `End the spike in “${name}”`,
       // The name keeps the fault from hitting another flow after the design is edited.
-      faults: degrade(users.ids, `send ${factor}× “${name}” traffic`, {
-        flows: { [index]: { name, factor } },
+      faults: degrade(users.ids, `send ${SPIKE_FACTOR}× “${name}” traffic`, {
+        flows: { [index]: { name, factor: SPIKE_FACTOR } },
+        canSample: true,
       }),
     }
   })

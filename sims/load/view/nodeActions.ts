@@ -13,11 +13,12 @@ import type { Command, NodeAction, Plan } from '../../../src/kit/index.ts'
 import { leaderTermOf } from '../model/databases/status.ts'
 import type { NodeView } from '../system.ts'
 import { cacheActions, limiterActions } from './keyActions.ts'
+import { describeStandIn } from './standIns.ts'
 
-/** Higher rates take too long to simulate. */
-const MAX_RATE = 20_000
-
-export function nodeActions(node: NodeView): readonly NodeAction[] {
+export function nodeActions(
+  node: NodeView,
+  { nodes }: { readonly nodes: readonly NodeView[] },
+): readonly NodeAction[] {
   if (node.process === 'users') return usersActions(node.id, usersPlan(node))
   if (node.process === 'queue') return queueActions(node)
   if (node.process === 'scaler') return scalerActions(node)
@@ -25,7 +26,7 @@ export function nodeActions(node: NodeView): readonly NodeAction[] {
   const plan = boxPlan(node)
   return [
     ...promotion(node),
-    ...faults(node.id, plan),
+    ...faults(node.id, plan, describeStandIn(nodes, node.id) ?? 'it'),
     ...queueOrderActions(node.id, plan),
     ...balancingActions(node, plan),
     ...limiterActions(node, plan),
@@ -48,22 +49,20 @@ function promotion(node: NodeView): readonly NodeAction[] {
 function usersActions(id: string, { rate }: UsersPlan): readonly NodeAction[] {
   if (rate === 0) return []
   return [
-    degrade(id, 'more', 'Increase traffic tenfold', 'send 10× traffic', {
-      rate: Math.min(MAX_RATE, rate * 10),
-    }),
+    degrade(id, 'more', 'Increase traffic tenfold', 'send 10× traffic', { rate: rate * 10, canSample: true }),
     degrade(id, 'fewer', 'Shed 90% of the traffic', 'shed 90% of traffic', { rate: rate / 10 }),
   ]
 }
 
 /** Faults that apply only to components that serve requests. */
-function faults(id: string, { workers, errors }: BoxPlan): readonly NodeAction[] {
+function faults(id: string, { workers, errors }: BoxPlan, target: string): readonly NodeAction[] {
   if (errors === undefined) return []
   return [
     ...(workers > 0
-      ? [degrade(id, 'slower', 'Make it five times slower', 'five times slower', { slower: 5 })]
+      ? [degrade(id, 'slower', `Make ${target} five times slower`, 'five times slower', { slower: 5 })]
       : []),
-    degrade(id, 'faulty', 'Make it fail every request', 'faulty', { errors: 1 }),
-    degrade(id, 'hang', 'Make it hang', 'unresponsive', { hangs: true }),
+    degrade(id, 'faulty', `Make ${target} fail every request`, 'faulty', { errors: 1 }),
+    degrade(id, 'hang', `Make ${target} hang`, 'unresponsive', { hangs: true }),
   ]
 }
 
@@ -122,9 +121,9 @@ function queueActions({ id, plan }: NodeView): readonly NodeAction[] {
 }
 
 function scalerActions({ id, plan }: NodeView): readonly NodeAction[] {
-  const { to } = scalerPlan({ plan })
+  const { to, max = to.length } = scalerPlan({ plan })
   return [
-    option(id, 'all', 'Keep all servers running', 'all servers', { min: to.length }),
+    option(id, 'all', 'Keep all servers running', 'all servers', { min: max }),
     option(id, 'one', 'Allow scaling down to one server', 'a minimum of one server', { min: 1 }),
   ]
 }

@@ -85,14 +85,14 @@ export interface FlowPicture {
   readonly sample?: number
 }
 
-/** The amounts are at the design's full size, even if a slice of it is simulated. */
+/** The amounts are real ones, even if a sample or a slice is simulated. */
 export interface Load {
   /** Null for the whole design. */
   readonly flow: string | null
   /** Closed-loop users have no rate to set. */
   readonly unit: 'req/s' | 'users'
   readonly value: number
-  /** The value before it is limited to what can be simulated. */
+  /** Differs from `value` only in a stored run, whose load is limited to what can be simulated in full. */
   readonly uncapped: number
   readonly designed: number
   /** The range that `Lab.setLoad` accepts. */

@@ -190,6 +190,8 @@ export interface MenuItem {
   readonly key: string | null
   readonly command: Command
   readonly choice?: NodeChoice
+  /** The real servers that the command hits, if its node stands for several: "80 of 800 servers". */
+  readonly standsFor?: string
   /** Set if the item is one of the system's `nodeActions`. */
   readonly isNodeAction?: true
 }

@@ -2,6 +2,7 @@
 // Opening a link merges its branches into the tree and reuses any that already exist.
 
 import { type RunDocument, withoutPlayhead } from '../../document/document.ts'
+import type { Place } from '../../document/line.ts'
 import { topologyOf } from '../../document/line.ts'
 import {
   type LinkBranch,
@@ -10,7 +11,6 @@ import {
   MAX_BRANCHES,
 } from '../../document/links/branchTree.ts'
 import type { LinkReadResult } from '../../document/links/link.ts'
-import type { Scenario } from '../../kit/story/scenario.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
 import { Branches } from './branches.ts'
 import type { ComparisonTarget } from './comparison.ts'
@@ -82,9 +82,9 @@ function ancestry(branches: Branches, branch: Branch | null): readonly Branch[] 
  * Creates the branch tree for a link. The tree holds the link's run, which is selected, and any ancestors that the link
  * carries.
  */
-export function createBranchesFromLink({ document, family }: LinkReadResult, scenario: Scenario): Branches {
+export function createBranchesFromLink({ document, family }: LinkReadResult, place: Place): Branches {
   const main = family?.branches[0]?.document ?? withoutPlayhead(document)
-  const branches = new Branches(scenario, createTree(main, document.story, document.handout !== undefined))
+  const branches = new Branches(place, createTree(main, document.story, document.handout !== undefined))
   if (family !== undefined) branches.go(mergeLinkedBranches(branches, family).shown)
   branches.saveCurrent()
   // The draft is an undo step of its own, which leads back to the topology that runs.

@@ -3,10 +3,9 @@
 
 import { produce } from 'immer'
 import { type Canvas, EMPTY_CANVAS } from '../../design/canvas.ts'
-import type { RunDocument } from '../../document/document.ts'
+import type { Place, RunDocument } from '../../document/document.ts'
 import { versionOf } from '../../document/document.ts'
 import type { OwnStory } from '../../document/ownStory.ts'
-import type { Scenario } from '../../kit/story/scenario.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
 import type { Recipe } from '../run/document/recipes.ts'
 import { firstDifferenceUs } from '../run/timeline/difference.ts'
@@ -55,14 +54,14 @@ export interface Step {
 }
 
 export class Branches {
-  private readonly scenario: Scenario
+  private readonly place: Place
   private tree: Tree
   private asideIds: ReadonlySet<string>
   private listed: readonly BranchPicture[] = []
   private setAside: readonly EvictedBranchPicture[] = []
 
-  constructor(scenario: Scenario, tree: Tree) {
-    this.scenario = scenario
+  constructor(place: Place, tree: Tree) {
+    this.place = place
     this.tree = tree
     this.asideIds = evictedBranchIds(tree)
   }
@@ -377,7 +376,7 @@ export class Branches {
   private picture(branch: Branch): BranchPicture {
     const { id, name, madeUs, document } = branch
     const parent = this.parentOf(branch)
-    const differs = (from: RunDocument) => firstDifferenceUs(from, document, this.scenario)
+    const differs = (from: RunDocument) => firstDifferenceUs(from, document, this.place)
     const forkUs = parent === null ? 0 : (differs(parent.document) ?? madeUs)
     const partsUs = differs(this.document) ?? Number.MAX_SAFE_INTEGER
     const { seenUs } = this.tree.visits[id]!

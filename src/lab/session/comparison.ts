@@ -224,7 +224,7 @@ export class Comparison {
 
   /** Counts the rows before the documents first differ. These rows are identical in both runs. */
   private sharedRows({ timeline, document, place }: Recording): number {
-    const us = firstDifferenceUs(document, this.other.document, place.scenario)
+    const us = firstDifferenceUs(document, this.other.document, place)
     return us === null ? 0 : timeline.trace.rowAt(us - 1) + 1
   }
 }

@@ -3,13 +3,17 @@
 import { describeChange } from '../../design/describeChange.ts'
 import type { Design } from '../../design/design.ts'
 import { designOf, designsOf } from '../../design/support.ts'
-import { nodesOf, type Place, type RunDocument } from '../../document/document.ts'
+import { nodesOf, type Place, type RunDocument, sampleOfRun } from '../../document/document.ts'
+import { sortInterventions } from '../../engine/intervention.ts'
 import type { World } from '../../engine/world.ts'
 import type { Command, Intervention } from '../../kit/engineTypes.ts'
 import { interventionsHere } from '../run/document/checks.ts'
 import { loadTargetOf } from '../run/document/liveCommands.ts'
 import { withoutInterventions } from '../run/document/recipes.ts'
 import type { Recording } from '../run/recording/recording.ts'
+
+/** A sample this many times coarser than the load needs leaves too few requests to measure. */
+const TOO_COARSE = 10
 
 export interface LiveEdit {
   readonly document: RunDocument
@@ -27,7 +31,23 @@ export function planLoadChange(
   const { sim, scenario } = recording.place
   const command = designsOf(sim)?.planLoad(world.nodes, designOf(scenario)?.slice ?? 1, value, flow)
   if (typeof command !== 'object') return command ?? 'this system has no load to set'
-  return supersede(recording, world, command)
+  const edit = supersede(recording, world, command)
+  return typeof edit === 'string' ? edit : refineSample(recording.place, edit)
+}
+
+/** A run has one sample factor, which its highest load decides. So only removing an earlier peak makes the sample finer. */
+function refineSample(place: Place, { document, focus }: LiveEdit): LiveEdit {
+  const loads = sortInterventions(document.added).filter((each) => loadTargetOf(each.do) !== null)
+  const latest = new Map(loads.map((each) => [loadTargetOf(each.do), each]))
+  const earlier = loads.filter((each) => latest.get(loadTargetOf(each.do)) !== each)
+  const refined = withoutInterventions(document, earlier)
+  if (sampleOfRun(place, document) < TOO_COARSE * sampleOfRun(place, refined)) return { document, focus }
+  const added = refined.added.map((each) =>
+    each.id === focus && each.do.kind === 'plan'
+      ? { ...each, do: { ...each.do, name: `${each.do.name}, and replay without the earlier peak` } }
+      : each,
+  )
+  return { document: { ...refined, added }, focus }
 }
 
 /** Returns null if the edit needs a restart. Changes after the playhead are in the design, and so happen now too. */
@@ -73,7 +93,7 @@ function supersede({ place, document }: Recording, world: World, command: Comman
     loadTargetOf(each.do) === loadTargetOf(command) && document.added.some(({ id }) => id === each.id)
   const base = withoutInterventions(document, interventions.slice(nextIntervention).filter(isOwn))
   const last = interventions[nextIntervention - 1]
-  if (last?.atUs === nowUs && (last.after ?? 0) + 1 === eventsAtNow && isOwn(last)) {
+  if (last?.atUs === nowUs && (last.after ?? 0) + 1 >= eventsAtNow && isOwn(last)) {
     const added = base.added.map((each) => (each.id === last.id ? { ...each, do: command } : each))
     return { document: { ...base, added }, focus: last.id }
   }

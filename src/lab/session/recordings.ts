@@ -74,7 +74,7 @@ export class Recordings {
   private nearest(document: RunDocument): Recording | null {
     let best: { readonly one: Recording; readonly us: number } | null = null
     for (const one of this.kept) {
-      const partsUs = firstDifferenceUs(one.document, document, this.place.scenario)
+      const partsUs = firstDifferenceUs(one.document, document, this.place)
       const us = Math.min(partsUs ?? Number.POSITIVE_INFINITY, one.timeline.endUs)
       if (us > 0 && us >= (best?.us ?? 0)) best = { one, us }
     }

@@ -45,7 +45,7 @@ function redactRunInfo({ row, atUs }: OpenQuestion, recording: Recording): RunIn
     bands: run.bands
       .filter(({ fromUs }) => fromUs <= atUs)
       .map((band) => ({ ...band, untilUs: Math.min(band.untilUs, atUs) })),
-    faultSpans: faultSpans(interventions, run.endUs),
+    faultSpans: faultSpans(recording.place, interventions, run.endUs),
     interventions,
     beats: run.beats.filter(isPast),
     stops: [...run.stops.filter((stop) => stop.row < row), { row, atUs }],

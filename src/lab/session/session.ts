@@ -58,9 +58,7 @@ export class Session extends TopologyEditor {
     super(
       sims,
       place,
-      kept === null
-        ? createBranchesFromLink(reading, place.scenario)
-        : new Branches(place.scenario, kept.tree),
+      kept === null ? createBranchesFromLink(reading, place) : new Branches(place, kept.tree),
     )
     this.origin = identifyOrigin(reading.document)
     this.retell()
@@ -123,7 +121,7 @@ export class Session extends TopologyEditor {
     if (typeof interventions === 'string') return this.refuseAction(interventions)
     const last = interventions.at(-1)
     if (last === undefined) return
-    const commandTitle = commandTitleOf(sim, last.do, interventionsOf(document, scenario))
+    const commandTitle = commandTitleOf(recording.place, last, [...interventionsOf(document, scenario), last])
     const save = ({ added, planned }: RunDocument): void => {
       this.edit(title ?? applyLabels({ sim, scenario }, commandTitle), (draft) => {
         Object.assign(draft, { added, planned })

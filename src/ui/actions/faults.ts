@@ -101,6 +101,12 @@ function nodeActions(
   const isDown = node.status === 'crashed'
   const make = (kind: string, title: string, run: () => void, more: Partial<Action> = {}) =>
     action({ id: `node.${kind}.${id}`, title, full: `${title} ${id}`, group: 'Break', run, ...more })
+  const standsFor = items.find((item) => item.standsFor)?.standsFor
+  const power = (kind: 'crash' | 'restart' | 'pause' | 'resume', verb: string, more: Partial<Action>) =>
+    make(kind, verb, put({ kind, node: id }), {
+      ...(standsFor && { title: `${verb} ${standsFor}`, full: `${verb} ${standsFor} (${id})` }),
+      ...more,
+    })
   const put = (command: Command) => () => inject(workspace, command)
   const downWhy = isDown ? `${id} is down` : null
   const cutWhy = (way: 'out' | 'in') => (areCut(frame, linksBetween(frame, [id], way)) ? ALREADY_CUT : null)
@@ -110,17 +116,17 @@ function nodeActions(
 
   return [
     isDown
-      ? make('restart', 'Restart', put({ kind: 'restart', node: id }), {
+      ? power('restart', 'Restart', {
           keys: ['x'],
           group: 'Heal and undo',
         })
-      : make('crash', 'Crash', put({ kind: 'crash', node: id }), {
+      : power('crash', 'Crash', {
           keys: ['x'],
           scope: 'Loses its memory and unsynced writes',
         }),
     node.status === 'paused'
-      ? make('resume', 'Resume', put({ kind: 'resume', node: id }), { keys: ['z'], group: 'Heal and undo' })
-      : make('pause', 'Pause', put({ kind: 'pause', node: id }), {
+      ? power('resume', 'Resume', { keys: ['z'], group: 'Heal and undo' })
+      : power('pause', 'Pause', {
           keys: ['z'],
           why: downWhy,
           scope: 'Stops; its clock keeps running',

@@ -217,7 +217,7 @@ test('what cannot be called or removed says why', () => {
 
 /** A tree alone: what is done to it costs no run. */
 function aTree(tree: Tree = createTree(stockDocument(PLACE))) {
-  const branches = new Branches(PLACE.scenario, tree)
+  const branches = new Branches(PLACE, tree)
   const crash = (us: number) =>
     branches.edit(`Crash at ${us}`, { row: 0, us }, (draft) => {
       draft.added.push({ id: `h${us}`, atUs: us, do: { kind: 'crash', node: 'n3' } })

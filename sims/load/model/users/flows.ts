@@ -67,7 +67,16 @@ export function weightOf({ flows }: UsersPlan, only: string | null = null): numb
   )
 }
 
-/** The simulated open-loop request rate, including the spikes of single flows. */
+/** The real open-loop request rate, including the spikes of single flows. */
+export function realRateOf(plan: UsersPlan): number {
+  return plan.rate * weightOf(plan) * (plan.load ?? 1)
+}
+
+export function realPeopleOf(plan: UsersPlan): number {
+  return hasLoadFactor(plan) ? plan.people * (plan.load ?? 1) * weightOf(plan) : plan.people
+}
+
+/** The simulated request rate. Only a stored run reaches the cap: any other gets a coarser sample first. */
 export function arrivalRateOf(plan: UsersPlan): number {
   const rate = (plan.rate * weightOf(plan)) / (plan.sample ?? 1)
   return hasLoadFactor(plan) ? Math.min(MAX_RATE, rate * (plan.load ?? 1)) : rate
@@ -75,10 +84,8 @@ export function arrivalRateOf(plan: UsersPlan): number {
 
 /** The number of simulated closed-loop users. */
 export function peopleOf(plan: UsersPlan): number {
-  const { people, load = 1, sample = 1 } = plan
-  if (people === 0) return 0
-  const real = hasLoadFactor(plan) ? people * load * weightOf(plan) : people
-  return Math.min(MAX_RATE, Math.max(1, Math.round(real / sample)))
+  if (plan.people === 0) return 0
+  return Math.min(MAX_RATE, Math.max(1, Math.round(realPeopleOf(plan) / (plan.sample ?? 1))))
 }
 
 function hasLoadFactor({ load, flows }: UsersPlan): boolean {

@@ -1,6 +1,7 @@
 // Builds the account of a run up to a playhead. One builder serves a session, and an update reads only the new events.
 
 import { greatest, group } from 'd3-array'
+import { designsOf } from '../../../design/support.ts'
 import { PERSISTENT } from '../../../engine/intervention.ts'
 import type { Operation, Violation } from '../../../engine/observer.ts'
 import type { World } from '../../../engine/world.ts'
@@ -61,7 +62,7 @@ export class AccountBuilder {
   /** Switches to another run of the scenario, and keeps what the two have in common. */
   follow(recording: Recording): this {
     const { document, place, timeline } = this.recording
-    const changeUs = firstDifferenceUs(document, recording.document, place.scenario)
+    const changeUs = firstDifferenceUs(document, recording.document, place)
     const rows = changeUs === null ? Number.POSITIVE_INFINITY : rowsBefore(timeline.trace, changeUs)
     // A wait can become too long after the last shared event, so that row's entries go too.
     for (const [key, { row }] of this.cache) if (row >= rows - 1) this.cache.delete(key)
@@ -161,9 +162,13 @@ export class AccountBuilder {
     const { id, interventions, ends, row, firstRow, atUs } = action
     const { system, recording } = this
     const roleOf = (node: string) =>
-      this.remember(`role ${node}`, firstRow, () =>
-        system.hooks.role?.(node, recording.timeline.at(firstRow - 1, atUs - 1, 'account')),
-      ) ?? null
+      this.remember(`role ${node}`, firstRow, () => {
+        const world = recording.timeline.at(firstRow - 1, atUs - 1, 'account')
+        return (
+          designsOf(recording.place.sim)?.describeStandIn(world.nodes, node) ??
+          system.hooks.role?.(node, world)
+        )
+      }) ?? null
     return {
       id,
       ids: interventions.map((each) => each.id),

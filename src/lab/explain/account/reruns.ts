@@ -109,7 +109,7 @@ export class Reruns {
   /** Starts from the last checkpoint before the change. */
   private start({ place, document }: Variant, untilUs: number): World {
     const { timeline, document: own } = this.recording
-    const changeUs = Math.min(firstDifferenceUs(own, document, place.scenario) ?? untilUs, untilUs)
+    const changeUs = Math.min(firstDifferenceUs(own, document, place) ?? untilUs, untilUs)
     const world = createWorld(specOfRun(place, document))
     const mark = timeline.marks.findLast(({ rows, us }) => rows > 0 && us < changeUs)
     if (mark !== undefined) world.restore(mark.snapshot)

@@ -10,10 +10,8 @@ import type { ListedIntervention } from '../frame.ts'
 import { commandTitleOf } from '../timeline/runInfo.ts'
 
 /** Lists the interventions in execution order. Disabled ones appear where they would run. */
-export function interventionListOf(
-  { sim, scenario }: Place,
-  document: RunDocument,
-): readonly ListedIntervention[] {
+export function interventionListOf(place: Place, document: RunDocument): readonly ListedIntervention[] {
+  const { scenario } = place
   const isOff = disabledPredicate(document)
   const planned = new Set(scenario.interventions.map(({ id }) => id))
   const all = listedInterventions(document, scenario)
@@ -21,6 +19,6 @@ export function interventionListOf(
     ...intervention,
     isPlanned: planned.has(intervention.id),
     isDisabled: isOff(intervention.id),
-    title: commandTitleOf(sim, intervention.do, all),
+    title: commandTitleOf(place, intervention, all),
   }))
 }

@@ -23,6 +23,7 @@ import type { Origins } from '../timeline/origins.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { applyLabels } from '../words/labels.ts'
 import { type NarrationContext, narrate } from '../words/narrate.ts'
+import { nameServers } from '../words/standIns.ts'
 import { effectText, faultTitle } from '../words/titles.ts'
 import { arrowsOf, type Steps, windowStart, withFullCaptions } from './arrows.ts'
 import { clientStatusOf } from './clientStatus.ts'
@@ -271,7 +272,7 @@ function lanesAt(chronicle: Chronicle, row: number, isServer: ReadonlySet<string
 }
 
 function chipsOf(
-  { world, timeline, scenario, endUs, narrated: { interventionOf } }: FrameSource,
+  { world, timeline, scenario, endUs, narrated: { sim, interventionOf } }: FrameSource,
   isSampled: boolean,
 ): FaultChip[] {
   const isPartial = timeline.endUs < Math.min(endUs, scenario.durationUs)
@@ -283,7 +284,14 @@ function chipsOf(
     const later = effectText(command, timeline.end.faultImpacts[id] ?? receipt)
     const effect = now === NO_EFFECT && (isPartial || later !== NO_EFFECT) ? 'no effect yet' : now
     const isPlanned = (interventionOf(id)?.doer ?? 'you') !== 'you'
-    return { id, title: faultTitle(command), sinceUs, isPlanned, receipt, effect }
+    return {
+      id,
+      title: faultTitle(nameServers(sim, world.nodes, command)),
+      sinceUs,
+      isPlanned,
+      receipt,
+      effect,
+    }
   })
 }
 

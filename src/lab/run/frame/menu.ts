@@ -1,6 +1,7 @@
 // The actions available at the playhead, for one node or for the whole cluster. Menus, the toolbar, shortcuts and the
 // command palette all use this list. Building the list has no side effects.
 
+import { designsOf } from '../../../design/support.ts'
 import { isManualMode } from '../../../engine/faultsInForce.ts'
 import { PERSISTENT } from '../../../engine/intervention.ts'
 import { mergePlan } from '../../../engine/plan.ts'
@@ -77,7 +78,7 @@ function nodeMenu(
   return [
     ...tellItems(sim, world, node),
     ...requestItems(sim, world, node),
-    ...powerItems(node),
+    ...powerItems(node, designsOf(sim)?.describeStandIn(world.nodes, id) ?? null),
     ...(sim.nodeActions?.(node, world) ?? []).map((action) => ({
       ...action,
       key: null,
@@ -147,15 +148,22 @@ function diskItems(node: string): MenuItem[] {
   ]
 }
 
-function powerItems({ id, up, paused }: NodeView): MenuItem[] {
-  if (!up) return [item('restart', 'Restart it', { kind: 'restart', node: id }, 'X')]
-  return [
-    item('crash', 'Crash it', { kind: 'crash', node: id }, 'X'),
-    item('crash-disk', 'Crash it and lose its disk', { kind: 'crash', node: id, loseDisk: true }),
-    paused
-      ? item('resume', 'Resume it', { kind: 'resume', node: id }, 'Z')
-      : item('pause', 'Pause it', { kind: 'pause', node: id }, 'Z'),
-  ]
+function powerItems({ id, up, paused }: NodeView, standsFor: string | null): MenuItem[] {
+  const it = standsFor ?? 'it'
+  const items = up
+    ? [
+        item('crash', `Crash ${it}`, { kind: 'crash', node: id }, 'X'),
+        item('crash-disk', `Crash ${it} and lose ${standsFor ? 'their disks' : 'its disk'}`, {
+          kind: 'crash',
+          node: id,
+          loseDisk: true,
+        }),
+        paused
+          ? item('resume', `Resume ${it}`, { kind: 'resume', node: id }, 'Z')
+          : item('pause', `Pause ${it}`, { kind: 'pause', node: id }, 'Z'),
+      ]
+    : [item('restart', `Restart ${it}`, { kind: 'restart', node: id }, 'X')]
+  return standsFor === null ? items : items.map((each) => ({ ...each, standsFor }))
 }
 
 /**

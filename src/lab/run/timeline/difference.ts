@@ -1,6 +1,13 @@
 // Compares the documents of two runs of one scenario to find the earliest time at which the runs can differ.
 
-import { interventionsOf, type Place, type RunDocument, stockDocument } from '../../../document/document.ts'
+import {
+  interventionsOf,
+  type Place,
+  placeOf,
+  type RunDocument,
+  sampleOfRun,
+  stockDocument,
+} from '../../../document/document.ts'
 import { isSameTopology } from '../../../document/line.ts'
 import type { Intervention } from '../../../kit/engineTypes.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
@@ -9,18 +16,21 @@ import { firstChangeUs } from './timeline.ts'
 
 const differenceCache = new WeakMap<RunDocument, WeakMap<RunDocument, number | null>>()
 const listCache = new WeakMap<RunDocument, { scenario: Scenario; list: readonly Intervention[] }>()
+const sampleCache = new WeakMap<RunDocument, number>()
 
 /**
  * Returns the time of the first difference in µs: 0 if the runs start differently, and null if both documents describe
  * the same run.
  */
-export function firstDifferenceUs(a: RunDocument, b: RunDocument, scenario: Scenario): number | null {
+export function firstDifferenceUs(a: RunDocument, b: RunDocument, place: Place): number | null {
   if (a === b) return null
   const others = differenceCache.get(a) ?? new WeakMap<RunDocument, number | null>()
   differenceCache.set(a, others)
   const before = others.get(b)
   if (before !== undefined) return before
-  const found = isSameStart(a, b, scenario) ? firstChangeUs(listOnce(a, scenario), listOnce(b, scenario)) : 0
+  const { scenario } = place
+  const isSame = isSameStart(a, b, scenario) && sampleOnce(a, place) === sampleOnce(b, place)
+  const found = isSame ? firstChangeUs(listOnce(a, scenario), listOnce(b, scenario)) : 0
   others.set(b, found)
   return found
 }
@@ -32,10 +42,16 @@ function listOnce(document: RunDocument, scenario: Scenario): readonly Intervent
   return listCache.get(document)!.list
 }
 
+function sampleOnce(document: RunDocument, place: Place): number {
+  if (place.sim.designs === undefined) return 1
+  if (!sampleCache.has(document)) sampleCache.set(document, sampleOfRun(placeOf(place, document), document))
+  return sampleCache.get(document)!
+}
+
 /** True if the run is unmodified for the duration of the scenario's story. */
 export function isStock(place: Place, document: RunDocument): boolean {
   const { scenario } = place
-  const changedUs = firstDifferenceUs(document, stockDocument(place, document.dice), scenario)
+  const changedUs = firstDifferenceUs(document, stockDocument(place, document.dice), place)
   return changedUs === null || changedUs > scenario.durationUs
 }
 

@@ -1,10 +1,12 @@
 // Pairs each fault with the intervention that ended it: its own heal, a global heal, a restart or resume, or another
 // fault that replaced it.
 
+import type { Place } from '../../../document/document.ts'
 import { faultsAfter } from '../../../engine/faultsInForce.ts'
 import { sortInterventions } from '../../../engine/intervention.ts'
 import type { ActiveFault, Intervention } from '../../../kit/engineTypes.ts'
 import type { RunInfo } from '../frame.ts'
+import { toShownCommand } from '../words/standIns.ts'
 import { faultTitle } from '../words/titles.ts'
 
 export interface EndedFault {
@@ -27,13 +29,17 @@ export function endedFaults(interventions: readonly Intervention[]): readonly En
   return spans
 }
 
-export function faultSpans(interventions: readonly Intervention[], endUs: number): RunInfo['faultSpans'] {
+export function faultSpans(
+  place: Place,
+  interventions: readonly Intervention[],
+  endUs: number,
+): RunInfo['faultSpans'] {
   return endedFaults(interventions)
     .filter(({ fault }) => fault.atUs <= endUs)
     .map(({ fault, end }) => ({
       fromUs: fault.atUs,
       untilUs: end === null || end.atUs > endUs ? null : end.atUs,
-      title: faultTitle(fault.do),
+      title: faultTitle(toShownCommand(place, fault, interventions)),
       node: fault.do.kind === 'crash' || fault.do.kind === 'pause' ? fault.do.node : null,
     }))
 }

@@ -8,9 +8,9 @@ import { measureOutcome } from '../../../kit/outcome/measure.ts'
 import { predictionOf, type Sentence, sentencesOf } from '../../../kit/story/narration.ts'
 import type { Scenario, Story } from '../../../kit/story/scenario.ts'
 import { settingText } from '../../../kit/system/settingText.ts'
-import type { Sim } from '../../../kit/system/sim.ts'
 import type { RunInfo, Step } from '../frame.ts'
 import { applyLabels } from '../words/labels.ts'
+import { toShownCommand } from '../words/standIns.ts'
 import { actionTitle, faultTitle } from '../words/titles.ts'
 import { allLandmarks, type Chronicle } from './chronicle.ts'
 import { isStock } from './difference.ts'
@@ -152,6 +152,7 @@ export function runInfoOf(
     faultSpans: applyLabels(
       place,
       faultSpans(
+        place,
         interventions.filter(({ isDisabled }) => !isDisabled),
         endUs,
       ),
@@ -185,11 +186,19 @@ function stopsOf(
 }
 
 /** Returns the title of a command. A heal is named after the fault it ends: "Heal: n1 crashed". */
-export function commandTitleOf(sim: Sim, command: Command, interventions: readonly Intervention[]): string {
+export function commandTitleOf(
+  place: Place,
+  intervention: Intervention,
+  interventions: readonly Intervention[],
+): string {
+  const { sim } = place
+  const command = toShownCommand(place, intervention, interventions)
   if (command.kind === 'heal' && command.fault !== undefined) {
     const healed = interventions.find(({ id }) => id === command.fault)
     if (healed?.do.kind === 'manual') return actionTitle(command, { fault: () => healed.do })
-    return healed === undefined ? actionTitle(command) : `Heal: ${faultTitle(healed.do)}`
+    return healed === undefined
+      ? actionTitle(command)
+      : `Heal: ${faultTitle(toShownCommand(place, healed, interventions))}`
   }
   if (command.kind === 'set') {
     const spec = sim.settings.find(({ key }) => key === command.key)

@@ -102,10 +102,11 @@ function refire(
 ): Intervention | null {
   const index = interventions.findIndex(({ id }) => id === previous.id)
   const [earlier, later] = [interventions.slice(0, index), interventions.slice(index + 1)]
-  const timeline = new Timeline(specOfRun(place, document, earlier))
+  // The whole run's spec has its sample factor, which a later change of the load may have raised.
+  const spec = specOfRun(place, document, [...earlier, ...later])
+  const timeline = new Timeline({ ...spec, interventions: earlier })
   const undisturbed = resolveTrigger(trigger, place, timeline, armedUs)
   if (undisturbed === null) return previous
   if (later.every(({ atUs }) => atUs > undisturbed.atUs)) return undisturbed
-  const whole = timeline.fork(specOfRun(place, document, [...earlier, ...later]))
-  return resolveTrigger(trigger, place, whole, armedUs)
+  return resolveTrigger(trigger, place, timeline.fork(spec), armedUs)
 }

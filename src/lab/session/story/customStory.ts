@@ -44,7 +44,7 @@ export function resolveCustomStory(
 ): ResolvedStory {
   const question = normalizeQuestion(story.question)
   const finding = question === null ? null : probeQuestion(original, question)
-  const partsUs = firstDifferenceUs(original.document, recording.document, recording.place.scenario)
+  const partsUs = firstDifferenceUs(original.document, recording.document, recording.place)
   const result =
     question === null || finding === null || finding.kind === 'unknown'
       ? []

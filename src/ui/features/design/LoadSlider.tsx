@@ -7,7 +7,11 @@ import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { useEditorPart } from './useEditor.ts'
 import './loadSlider.css'
 
-const STEPS_PER_DECADE = 20
+/** Multiples of the design's load. They are closest just above it, where most designs reach their limit. */
+const FACTORS = [
+  0.1, 0.15, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1, 1.1, 1.2, 1.3, 1.4, 1.5, 1.6, 1.8, 2, 2.2, 2.5, 3,
+  3.5, 4, 4.5, 5, 6, 7, 8, 10, 12, 15, 20, 30, 50, 70, 100, 150, 200, 300, 500, 700, 1000,
+]
 /** Each change is an intervention that the run's link must hold. */
 const MIN_INTERVAL_MS = 200
 
@@ -50,13 +54,12 @@ function Slider({ load }: { readonly load: Load }) {
   )
 }
 
-/** Round values on a logarithmic scale. The design's own load is one of them. */
 function listStops({ min, max, designed, unit }: Load): readonly number[] {
-  const stepOf = (value: number) => Math.round(STEPS_PER_DECADE * Math.log10(value / designed))
-  const stops = Array.from({ length: stepOf(max) - stepOf(min) + 1 }, (_, i) => {
-    const step = stepOf(min) + i
-    const value = Number((designed * 10 ** (step / STEPS_PER_DECADE)).toPrecision(2))
-    return step === 0 ? designed : Math.min(max, Math.max(min, unit === 'users' ? Math.round(value) : value))
+  const stops = FACTORS.map((factor) => {
+    const value = Number((designed * factor).toPrecision(3))
+    return factor === 1
+      ? designed
+      : Math.min(max, Math.max(min, unit === 'users' ? Math.round(value) : value))
   })
   return [...new Set(stops)]
 }

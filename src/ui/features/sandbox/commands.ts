@@ -14,6 +14,8 @@ export interface Choice {
   readonly title: string
   /** Replaces the title before a server's name. */
   readonly verb?: string
+  /** The real servers that the entry hits, if its node stands for several. */
+  readonly standsFor?: string
   readonly tool?: 'crash' | 'slow'
   /** Set if the entry ends a fault. */
   readonly isRepair?: true
@@ -80,7 +82,13 @@ export function listChoices(scene: Scene, target: StageItem, items: readonly Men
   const isClient = nodeOf(scene.frame, target.id)?.glyph === 'client'
   return isClient
     ? [...own, ...timers, ...clientFaults(scene, target.id)]
-    : [...timers, ...serverFaults(scene, target.id, items), ...own]
+    : [...timers, ...serverFaults(scene, target.id, items).map((each) => nameServers(each, items)), ...own]
+}
+
+function nameServers(entry: Choice, items: readonly MenuItem[]): Choice {
+  const standsFor = items.find((item) => item.standsFor)?.standsFor
+  const { title, verb = title, tool } = entry
+  return standsFor && tool ? { ...entry, verb, standsFor, title: `${verb} ${standsFor}` } : entry
 }
 
 const MAX_LISTED_SERVERS = 6
@@ -95,10 +103,16 @@ export function mergeChoices(
   return [...group(entries, ({ tool, isRepair }) => `${tool} ${isRepair}`).values()].flatMap((same) => {
     const { title, verb = title, tool } = same[0]!
     const commands = same.flatMap(({ does }) => ('commands' in does ? does.commands : []))
-    const who = same.length === servers.length ? `all ${same.length}` : `${same.length} servers`
+    const isSampled = same.some(({ standsFor }) => standsFor)
+    const [all, some] = isSampled
+      ? ['all servers', 'the remaining servers']
+      : [`all ${same.length}`, `${same.length} servers`]
+    const who = same.length === servers.length ? all : some
+    const nameOf = ({ name, standsFor }: (typeof same)[number]) =>
+      standsFor ? `${standsFor} (${name})` : name
     return [
       ...(same.length > 1 ? [{ title: `${verb} ${who}`, tool: tool!, does: { commands } }] : []),
-      ...same.slice(0, MAX_LISTED_SERVERS).map((one) => ({ ...one, title: `${verb} ${one.name}` })),
+      ...same.slice(0, MAX_LISTED_SERVERS).map((one) => ({ ...one, title: `${verb} ${nameOf(one)}` })),
     ]
   })
 }
