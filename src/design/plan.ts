@@ -55,7 +55,7 @@ export interface CallPlan {
   readonly local?: readonly NodeId[]
   /** Each server's fraction of the traffic, if a balancer has weighted targets. */
   readonly weights?: readonly number[]
-  /** If the callee's shards are a sample, the number of real ones that each stands for. See `placeKey`. */
+  /** If the callee's servers or shards are a sample, the number of real ones that each stands for. See `placeKey`. */
   readonly tiers?: readonly number[]
   readonly groups?: readonly GroupPlan[]
   /** The Kafka clusters whose brokers are in `to`. */

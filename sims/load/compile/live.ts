@@ -212,7 +212,8 @@ function diffCall(from: CallPlan, wanted: CallPlan): Plan | null {
   const isResized = to.length > from.to.length || !isSameJson(removed, from.removed ?? [])
   const isFixed = Object.entries(from).some(([key, value]) => FIXED_SERVER_FIELDS.includes(key) && value)
   if ((isResized && isFixed) || (from.ownsKeys && from.choose !== wanted.choose)) return null
-  const after = { ...wanted, to, ...((isResized || from.removed) && { removed }) }
+  const tiers = (wanted.tiers ?? from.tiers) && to.map((id) => wanted.tiers?.[wanted.to.indexOf(id)] ?? 1)
+  const after = { ...wanted, to, ...(tiers && { tiers }), ...((isResized || from.removed) && { removed }) }
   return diffFields(from as unknown as Plan, after as unknown as Plan, LIVE_CALL_FIELDS)
 }
 

@@ -125,11 +125,11 @@ function markCall(call: CallPlan, members: Members): CallPlan {
 }
 
 /** A node that stands for more servers than another must get more of the requests. */
-function spreadLoad({ to, choose, weights }: CallPlan, members: Members): Partial<CallPlan> {
+function spreadLoad({ to, weights }: CallPlan, members: Members): Partial<CallPlan> {
   const targets = to.map((id) => members.get(id)!)
   const sizes = targets.map(({ standsFor }) => standsFor)
   if (sizes.every((size) => size === sizes[0])) return {}
-  if (weights === undefined) return choose === 'key' ? { tiers: sizes } : { weights: sizes }
+  if (weights === undefined) return { tiers: sizes }
   return {
     weights: targets.map(({ layout, standsFor }, i) => (weights[i]! * standsFor) / (mean(layout.units) ?? 1)),
   }

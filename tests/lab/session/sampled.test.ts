@@ -11,13 +11,14 @@ import { createWorld } from '../../../src/engine/world.ts'
 import type { Lab } from '../../../src/lab/remote/lab.ts'
 import { boardOf } from '../../design/text/boards.ts'
 import { openLab } from '../../document/shop.ts'
+import { measure, start } from '../../sims/load/sampling/measure.ts'
 
 const S = 1_000_000
 
 const designOf = (text: string) => boardOf(`design 5\n${text}`).design
 const small = (users = 'rate=100/s') =>
   `users: users [${users}]\napi: service [workers=4, service-time=10ms]\nusers -> api`
-const large = (servers = 800, rate = 1_000_000) => `
+const large = (servers: number | string = 800, rate = 1_000_000) => `
   users: users [rate=${rate}/s]
   api: service * ${servers} [workers=20, service-time=10ms]
   users -> api`
@@ -121,55 +122,52 @@ test('closed-loop users are sampled too', async () => {
   expect([loadOf(lab).value, (await readPlans(lab)).sample]).toEqual([100_000, 20])
 })
 
-const tiers = (scale: number, edits: Record<string, number | string> = {}) => {
-  const { rate, api, workers, limit, pool, caches, queue, consumers, regions } = {
-    ...{
-      rate: 1_000,
-      api: 4,
-      workers: 20,
-      limit: 900,
-      pool: 10,
-      caches: 3,
-      queue: 100,
-      consumers: 2,
-      regions: '',
-    },
-    ...edits,
-  }
-  return designOf(`
-    users: users [rate=${rate * scale}/s]
-    lb: balancer [rate-limit=${limit * scale}/s]
-    api: service * ${Math.round((api * scale) ** 0.8)} ${regions} [workers=${workers}, queue-size=${queue}]
-    cache: cache * ${Math.round((caches * scale) ** 0.5)}
+const LARGE = {
+  rate: 1_000_000,
+  api: '800',
+  workers: 20,
+  limit: 900_000,
+  pool: 10,
+  caches: 50,
+  consumers: 200,
+}
+
+const shop = ({ rate, api, workers, limit, pool, caches, consumers }: typeof LARGE) =>
+  designOf(`
+    users: users [rate=${rate}/s]
+    lb: balancer [rate-limit=${limit}/s]
+    api: service * ${api} [workers=${workers}]
+    cache: cache * ${caches}
     db: database [workers=${workers}]
     jobs: queue
-    mail: service * ${Math.round((consumers * scale) ** 0.7)}
+    mail: service * ${consumers}
     users -> lb -> api -> cache
     api -> db [pool-size=${pool}]
     api -> jobs -> mail`)
-}
 
 test.each([
-  [{}, { rate: 1_300 }],
-  [{}, { rate: 7_000 }],
-  [{}, { rate: 500 }],
-  [{}, { api: 7 }],
-  [{}, { api: 2 }],
-  [{ regions: 'in eu, us' }, { regions: 'in eu, us', api: 7 }],
-  [{ regions: 'in eu, us', api: 7 }, { regions: 'in eu, us' }],
-  [{}, { workers: 40 }],
-  [{}, { queue: 500 }],
-  [{}, { limit: 2_000 }],
-  [{}, { pool: 50 }],
-  [{}, { caches: 9 }],
-  [{}, { caches: 0.01 }],
-  [{}, { consumers: 5 }],
-])('from %o, %o needs a restart at scale only if it does in a small design', (before, after) => {
-  const isLive = (scale: number) =>
-    planReconfiguration(
-      tiers(scale, before),
-      [],
-      tiers(scale, { ...after, ...(scale === 1 && after.caches < 1 && { caches: 1 }) }),
-    ) !== null
-  expect([isLive(1), isLive(1_000)]).toEqual([true, true])
+  [{}, { api: '801' }],
+  [{}, { api: '12' }],
+  [{ api: '800 in eu, us' }, { api: '901 in eu, us' }],
+  [{ api: '901 in eu, us' }, { api: '800 in eu, us' }],
+  [{}, { workers: 40, limit: 2_000_000, pool: 50 }],
+  [{}, { caches: 90 }],
+  [{}, { caches: 2 }],
+  [{}, { consumers: 350 }],
+])('a large design with %o changes to %o without a restart', (before, after) => {
+  const change = planReconfiguration(shop({ ...LARGE, ...before }), [], shop({ ...LARGE, ...after }))
+  expect(change?.plans.length).toBeGreaterThan(0)
+})
+
+test.each([
+  ['servers', large(600), large(1_000)],
+  ['workers', large(600), large(600).replace('workers=20', 'workers=30')],
+  ['servers in one region', large('400 in eu(200), us(200)'), large('901 in eu(200), us(701)')],
+])('more %s end an overload at once', (_, before, after) => {
+  const [overloaded, relieved] = [before, after].map((text) =>
+    designOf(`sample 1:5000\n${text.replace('1000000', '1500000')}`),
+  )
+  const change = { ...planReconfiguration(overloaded, [], relieved), name: 'more' }
+  const world = start(overloaded, [[3, change]])
+  expect([measure(world, 1, 3).errorRate > 0.1, measure(world, 4, 6).errorRate < 0.02]).toEqual([true, true])
 })

@@ -29,7 +29,8 @@ export function route(
   ctx: Pick<Ctx<object>, 'random'>,
 ): number {
   const { servers, usable } = call
-  if (plan.weights !== undefined) return chooseByWeight(usable, plan.weights, ctx.random('choice'))
+  const weights = plan.weights ?? unevenTiersOf(plan, usable)
+  if (weights !== undefined) return chooseByWeight(usable, weights, ctx.random('choice'))
   const isPlain = usable.length === servers.length && plan.tiers === undefined
   if (plan.choose !== 'key' || isPlain) return choose(call, plan.choose, key, ctx)
   const running = servers.flatMap(({ isOff }, i) => (isOff ? [] : [i]))
@@ -37,6 +38,12 @@ export function route(
   const owner = running[placeKey(key, running.length, tiers)] ?? -1
   if (usable.includes(owner)) return owner
   return isSharded(plan) ? -1 : fallbackFor(key, usable)
+}
+
+/** A node that stands for more servers than another must get more of the requests. */
+function unevenTiersOf({ choose, tiers }: CallPlan, usable: readonly number[]): CallPlan['tiers'] {
+  if (tiers === undefined || choose === 'key') return undefined
+  return usable.every((server) => tiers[server] === tiers[usable[0]!]) ? undefined : tiers
 }
 
 function chooseByWeight(usable: readonly number[], weights: readonly number[], draw: number): number {
