@@ -12,10 +12,10 @@ import { stepThroughAccount } from './WhatHappened.tsx'
 
 export type Experiment = ReturnType<typeof useExperiment>
 
-/** `isReady` holds back the account, whose code would delay the first picture. */
-export function useExperiment(isReady = true) {
+/** `isReady` holds back the account, whose code would delay the first picture. `isSuspended` freezes it. */
+export function useExperiment(isReady = true, isSuspended = false) {
   const workspace = useWorkspace()
-  const accounts = useAccounts(isReady)
+  const accounts = useAccounts(isReady, false, isSuspended)
   const account = accounts.furthest
   const reruns = useReruns(
     useLabPart(({ tree, compare, frame }) => tree === accounts.tree && compare === null && !frame.manual)

@@ -42,25 +42,23 @@ export function useSandboxPicture(isReady = true): SandboxPicture | null {
   return loaded?.system === system ? loaded.picture : null
 }
 
-/** With `isCompared`, the accounts of a comparison's second side. */
-export function useAccounts(isReady = true, isCompared = false): Accounts {
+/** With `isCompared`, the accounts of a comparison's second side. While `isSuspended`, the last accounts stay. */
+export function useAccounts(isReady = true, isCompared = false, isSuspended = false): Accounts {
   const { lab, player } = useWorkspace()
   const [accounts, setAccounts] = useState(NO_ACCOUNTS)
   const target = useLabPart(({ compare }) => (isCompared ? JSON.stringify(compare?.against) : ''))
   useEffect(() => {
-    if (!isReady || target === undefined) return
+    if (!isReady || isSuspended || target === undefined) return
     const fetch = async () => (isCompared ? ((await lab.comparedAccount()) ?? NO_ACCOUNT) : lab.account())
-    const stop = followAccount(lab, player, fetch, (atPlayhead, tree) =>
+    return followAccount(lab, player, fetch, (atPlayhead, tree) =>
       setAccounts(({ furthest, tree: before }) => {
         const isRewound = tree === before && isBefore(atPlayhead, furthest)
         return { atPlayhead, furthest: isRewound ? furthest : atPlayhead, tree }
       }),
     )
-    return () => {
-      stop()
-      setAccounts(NO_ACCOUNTS)
-    }
-  }, [lab, player, isReady, isCompared, target])
+  }, [lab, player, isReady, isCompared, isSuspended, target])
+  // Deliberate extra dependencies: the accounts belong to these.
+  useEffect(() => () => setAccounts(NO_ACCOUNTS), [lab, isReady, isCompared, target])
   return accounts
 }
 

@@ -1,7 +1,7 @@
 // The clock and timeline of the playback bar. Leaders, user actions and failures are marked on the part of the timeline
 // that has already been played. In a comparison, the first side's marks are above the track and the second's below.
 
-import { type CSSProperties, memo, useRef } from 'react'
+import { type CSSProperties, memo, type ReactNode, useRef } from 'react'
 import type { Account } from '../../../lab/explain/account/picture.ts'
 import { iconOf } from '../../base/actionIcons.ts'
 import { formatSeconds, formatSimTime } from '../../base/format.ts'
@@ -14,6 +14,8 @@ import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 
 const AXIS_STEP_US = 10_000_000
 const KEY_STEP_US = 100_000
+/** The resolution of a sandbox's clock. */
+const CLOCK_STEP_US = 100_000
 /** A band narrower than this has no room for its label. */
 const MIN_LABELED_PX = 64
 
@@ -33,10 +35,10 @@ export function Timeline({ account = NO_ACCOUNT, otherAccount, hasClock = true }
   const { player } = useWorkspace()
   const box = useRef<HTMLDivElement>(null)
   const { width } = useBox(box)
-  const atUs = useMoment(player)
-  const seenUs = Math.max(useFurthestSeenUs(), atUs)
   // A story is short and finite, so it fills the whole axis and uses a more precise clock.
   const storyUs = useLabPart(({ isSandbox, run }) => (isSandbox ? null : run.endUs))
+  const atUs = useMoment(player, storyUs === null ? CLOCK_STEP_US : undefined)
+  const seenUs = Math.max(useFurthestSeenUs(AXIS_STEP_US / 10), atUs)
   const isLocalView = useLabPart(({ seen }) => seen !== null)
   const hasSides = useLabPart(({ compare }) => compare !== null) && otherAccount !== undefined && !isLocalView
   const format = storyUs === null ? formatSeconds : formatSimTime
@@ -69,15 +71,40 @@ export function Timeline({ account = NO_ACCOUNT, otherAccount, hasClock = true }
         aria-valuetext={format(atUs)}
         {...slider}
       >
-        <div
-          className="timeline-seen"
-          style={{ clipPath: `inset(-30px ${share(endUs - seenUs, endUs)} -30px -12px)` }}
-        >
+        <Progress endUs={endUs} widthPx={width}>
           <Marks account={isLocalView ? NO_ACCOUNT : account} endUs={endUs} widthPx={width} />
           {hasSides && <Marks account={otherAccount} endUs={endUs} widthPx={width} isCompared />}
-        </div>
-        <i className="timeline-thumb" style={{ left: share(atUs, endUs) }} />
+        </Progress>
       </div>
+    </>
+  )
+}
+
+interface ProgressProps {
+  readonly endUs: number
+  readonly widthPx: number
+  readonly children: ReactNode
+}
+
+/**
+ * The thumb, and a window that reveals the played part of the track. The window slides one way and its content the
+ * other, because the browser moves layers without painting them again.
+ */
+function Progress({ endUs, widthPx, children }: ProgressProps) {
+  const pixelUs = Math.max(1, Math.floor(endUs / Math.max(1, widthPx * devicePixelRatio)))
+  const atUs = useMoment(useWorkspace().player, pixelUs)
+  const seenUs = Math.max(useFurthestSeenUs(pixelUs), atUs)
+  // A layer between two pixels would be blurred.
+  const toPx = (us: number) => Math.round((us / (endUs || 1)) * widthPx * devicePixelRatio) / devicePixelRatio
+  const hiddenPx = toPx(Math.max(0, endUs - seenUs))
+  return (
+    <>
+      <div className="timeline-window" style={{ translate: `${-hiddenPx}px` }}>
+        <div className="timeline-seen" style={{ translate: `${hiddenPx}px` }}>
+          {children}
+        </div>
+      </div>
+      <i className="timeline-thumb" style={{ translate: `${toPx(atUs)}px` }} />
     </>
   )
 }

@@ -85,7 +85,9 @@ const Page = memo(function Page() {
   const isDrawn = useBoardPart((state) => state.isDrawn)
   const sandbox = useSandboxPicture(isDrawn)
   const toolbox = useToolbox(sandbox?.latencyUs ?? 0)
-  const experiment = useExperiment(isDrawn)
+  // Each new account renders the page, which would make a drag stutter.
+  const isDragging = useBoardPart(({ preview }) => preview !== null)
+  const experiment = useExperiment(isDrawn, isDragging)
   const isTracing = useViewPart((view) => view.traced !== null)
   const isRunning = useIsRunning()
   const gradeControls = useMemo(() => attempt && <GradeControls attempt={attempt} />, [attempt])

@@ -1,8 +1,10 @@
 // The whiteboard's arrows, with their policies, their request dots and the selected flow's step numbers.
 
 import { memo, use } from 'react'
+import { isSameJson } from '../../../../kit/util/sameJson.ts'
 import { type Arrow, numberHops } from '../../../figures/board/arrows.ts'
 import { describeArrow, LiveArrow } from '../../../figures/board/LiveArrow.tsx'
+import type { ArrowStatus } from '../../../figures/board/live.ts'
 import { HopBadge } from '../../../figures/board/Shapes.tsx'
 import { useEditorPart } from '../useEditor.ts'
 import { LiveContext, RequestDots, useSelectedFlow } from './live.tsx'
@@ -15,7 +17,7 @@ export const Arrows = memo(function Arrows({ arrows }: { readonly arrows: readon
     <>
       <svg className="flow-layer" role="presentation">
         {arrows.map((arrow) => (
-          <ArrowButton key={arrow.key} arrow={arrow} />
+          <ArrowWithStatus key={arrow.key} arrow={arrow} />
         ))}
       </svg>
       <svg className="flow-layer" aria-hidden="true">
@@ -30,10 +32,21 @@ export const Arrows = memo(function Arrows({ arrows }: { readonly arrows: readon
   )
 })
 
-const ArrowButton = memo(function ArrowButton({ arrow }: { readonly arrow: Arrow }) {
+const ArrowWithStatus = memo(function ArrowWithStatus({ arrow }: { readonly arrow: Arrow }) {
+  return <ArrowButton arrow={arrow} status={use(LiveContext).readArrow(arrow.from, arrow.to)} />
+})
+
+interface ButtonProps {
+  readonly arrow: Arrow
+  readonly status: ArrowStatus | undefined
+}
+
+/** Every sample of the run has new statuses, but an arrow's rarely differs from the last. */
+const isUnchanged = (a: ButtonProps, b: ButtonProps) => a.arrow === b.arrow && isSameJson(a.status, b.status)
+
+const ArrowButton = memo(function ArrowButton({ arrow, status }: ButtonProps) {
   const { key, from, to } = arrow
   const board = useBoard()
-  const status = use(LiveContext).readArrow(from, to)
   const selected = useSelectedFlow()
   const isRecording = useEditorPart((state) => state.isRecording)
   const hops = selected ? numberHops(selected.flow, arrow) : ''
@@ -57,4 +70,4 @@ const ArrowButton = memo(function ArrowButton({ arrow }: { readonly arrow: Arrow
       />
     </g>
   )
-})
+}, isUnchanged)

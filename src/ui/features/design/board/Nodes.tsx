@@ -2,7 +2,7 @@
 
 import { Handle, type Node, type NodeProps, NodeResizer, Position } from '@xyflow/react'
 import { CircleX, TriangleAlert } from 'lucide-react'
-import { type MouseEvent, use } from 'react'
+import { type MouseEvent, type ReactNode, use } from 'react'
 import type { DesignModel } from '../../../../design/model.ts'
 import { isOnFlow } from '../../../figures/board/arrows.ts'
 import type { Card, Frame, Item, NoteBox } from '../../../figures/board/items.ts'
@@ -46,8 +46,27 @@ function findSeverity(model: DesignModel | null, name: string): 'error' | 'warni
 }
 
 function CardNode({ data: { item } }: NodeProps<ItemNode<Card>>) {
-  const { key, name, noun, title, product } = item
   const board = useBoard()
+  return (
+    <>
+      <CardFace item={item}>
+        <ZoomInButton card={item} isTabStop={false} onPress={() => board.zoomInto(item.name)} />
+      </CardFace>
+      <InlineEditor item={item} />
+      <Handle type="target" position={Position.Left} isConnectableStart={false} />
+      <Handle
+        type="source"
+        position={Position.Right}
+        isConnectableEnd={false}
+        title={`Connect ${item.name} to another component`}
+      />
+    </>
+  )
+}
+
+/** The only part of a card that renders as the run plays. Its children are shown while the design runs. */
+function CardFace({ item, children }: { readonly item: Card; readonly children: ReactNode }) {
+  const { key, name, noun, title, product } = item
   const status = use(LiveContext).cards.get(name)
   const p99Us = use(VitalsContext)?.componentP99Us[name]
   const severity = useEditorPart(({ model }) => findSeverity(model, name))
@@ -74,15 +93,7 @@ function CardNode({ data: { item } }: NodeProps<ItemNode<Card>>) {
       >
         {severity && <Icon className="board-problem" data-severity={severity} size={20} aria-hidden />}
       </LiveCard>
-      {status && <ZoomInButton card={item} isTabStop={false} onPress={() => board.zoomInto(name)} />}
-      <InlineEditor item={item} />
-      <Handle type="target" position={Position.Left} isConnectableStart={false} />
-      <Handle
-        type="source"
-        position={Position.Right}
-        isConnectableEnd={false}
-        title={`Connect ${name} to another component`}
-      />
+      {status && children}
     </>
   )
 }
