@@ -1,9 +1,9 @@
 // The editor of the Design page over a real lab: gestures as edits, drafts, undo, and the fields of the panel.
 
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { resolveText } from '../../sims/load/compile/legacy/resolve.ts'
 import { type Canvas, EMPTY_CANVAS } from '../../src/design/canvas.ts'
-import { renameComponent, setConnectionOption } from '../../src/design/edit.ts'
+import { renameComponent, setConnectionOption, setCount } from '../../src/design/edit.ts'
 import { renameFlow, setFlowOption } from '../../src/design/flowEdits.ts'
 import type { Kind } from '../../src/design/kinds.ts'
 import type { StageItem } from '../../src/ui/base/selectable.ts'
@@ -11,7 +11,7 @@ import { type Edit, Editor } from '../../src/ui/features/design/editor.ts'
 import { addAt, connectTo, remove } from '../../src/ui/features/design/edits.ts'
 import { parseField } from '../../src/ui/features/design/parseField.ts'
 import { arrange } from '../../src/ui/figures/board/arrange.ts'
-import type { Player } from '../../src/ui/state/player.ts'
+import { createPlayer, type Player } from '../../src/ui/state/player.ts'
 import { createView } from '../../src/ui/state/view.ts'
 import { need } from '../design/designs.ts'
 import { summarize, summarizeRunning } from '../design/summarize.ts'
@@ -57,7 +57,8 @@ async function openEditor(text: string, grammar = 2, draft: string | null = null
   const [lab, view] = [await openDesign(text, grammar), createView()]
   if (draft !== null)
     await lab.open(`${await lab.link()}&see=draft:${encodeURIComponent(draft)}`, { isApart: true })
-  const editor = new Editor({ lab, view, player: { play() {}, pause() {} } as Player })
+  const player = { play() {}, pause() {}, suspendFor: (edit) => edit() } as Player
+  const editor = new Editor({ lab, view, player })
   await editor.sync()
   return { lab, view, editor, texts: () => [summarizeRunning(lab.getState()), lab.getState().draft] }
 }
@@ -268,4 +269,34 @@ test.each([
 ] as const)('a %s field reads “%s” as %s', (type, typed, value) => {
   const parsed = parseField({ type, zero: 'unlimited' }, typed)
   expect(parsed.ok ? parsed.value : undefined).toBe(value)
+})
+
+test('an edit never pauses playback, which continues after a live change and restarts after another', async () => {
+  const requestFrame = vi.fn<typeof requestAnimationFrame>()
+  const tick = () => requestFrame.mock.lastCall![0](performance.now() + 1000)
+  vi.stubGlobal('matchMedia', () => ({ matches: false }))
+  vi.stubGlobal('requestAnimationFrame', requestFrame)
+  onTestFinished(() => void vi.unstubAllGlobals())
+  const { lab, view } = await openEditor(START)
+  const player = createPlayer(lab, () => {}, { get: () => false, subscribe: () => () => {} })
+  const editor = new Editor({ lab, view, player })
+  // The first edit converts the text, which restarts the run.
+  await editor.edit(addAt('balancer', node('api')))
+  const setDesign = lab.setDesign.bind(lab)
+  const playAndEdit = async (edit: Edit) => {
+    // Animation frames keep coming while the lab works on the edit.
+    vi.spyOn(lab, 'setDesign').mockImplementationOnce((...values) => setDesign(...values).finally(tick))
+    await editor.edit(edit)
+    await lab.settled()
+    return player.nowUs()
+  }
+  player.seek({ us: 5e6 })
+  await lab.settled()
+  player.play()
+  const onChange = vi.fn()
+  player.subscribe(onChange)
+  const resize: Edit = { title: 'Resize', apply: (design) => setCount(design, 'api', 3) }
+  expect(await playAndEdit(resize)).toBe(5e6)
+  expect(await playAndEdit(addAt('cache', node('db')))).toBeLessThan(2e6)
+  expect(onChange).not.toHaveBeenCalled()
 })

@@ -31,6 +31,11 @@ export interface Player {
   toggle(): void
   play(): void
   pause(): void
+  /**
+   * Stops the clock while `edit` changes the run, and then continues from the lab's playhead. Unlike a pause, this does
+   * not make the page fetch and draw the details of a paused frame.
+   */
+  suspendFor<T>(edit: () => Promise<T>): Promise<T>
   setRate(rate: number): void
   faster(): void
   /** Reduces the speed. Below the slowest rate, playback reverses. */
@@ -64,6 +69,7 @@ export function createPlayer(
   const momentListeners = new Set<() => void>()
   let playing = read()
   let lastTick = 0
+  let isSuspended = false
   let heldAt: LabState['run'] | null = null
 
   function read(): Playing {
@@ -112,13 +118,14 @@ export function createPlayer(
   }
   /** After a manual pause between two events, seeks the lab to the time currently on screen. */
   const settle = () => {
+    if (isSuspended) return
     const { stoppedBy, cursorUs } = playback.getSnapshot().context
     if (stoppedBy === null) void lab.seek({ us: Math.max(0, Math.floor(cursorUs)) }, true)
     if (stoppedBy === 'end') say(lab.getState().run.limit ?? '')
   }
   const tick = (time: number) => {
     if (!playing.isPlaying) return
-    playback.send({ type: 'TICK', elapsedMs: time - lastTick })
+    if (!isSuspended) playback.send({ type: 'TICK', elapsedMs: time - lastTick })
     lastTick = Math.max(lastTick, time)
     moved()
     requestAnimationFrame(tick)
@@ -164,6 +171,16 @@ export function createPlayer(
     toggle: () => sendUnlessHeld('TOGGLE'),
     play: () => sendUnlessHeld('PLAY'),
     pause: () => playback.send({ type: 'PAUSE' }),
+    suspendFor: async (edit) => {
+      if (playing.isPlaying) settle()
+      isSuspended = true
+      try {
+        return await edit()
+      } finally {
+        isSuspended = false
+        if (playing.isPlaying) playback.send({ type: 'SEEK', target: { us: lab.getState().frame.atUs } })
+      }
+    },
     setRate: (rate) => playback.send({ type: 'RATE', rate }),
     faster: () => sendUnlessHeld(playing.isPlaying && playing.direction === 1 ? 'FASTER' : 'PLAY'),
     slower: () => {
@@ -243,9 +260,15 @@ export function usePlaying(player: Player): Playing {
   return useSyncExternalStore(player.subscribe, player.getPlaying)
 }
 
-/** The simulated time to draw. Re-renders the component up to once per animation frame while playing. */
-export function useMoment(player: Player): number {
-  return useSyncExternalStore(player.onMoment, player.nowUs)
+/**
+ * The simulated time to draw. While playing, it is rounded down to a multiple of `stepUs` if that is given, and
+ * otherwise renders the component in every animation frame.
+ */
+export function useMoment(player: Player, stepUs?: number): number {
+  return useSyncExternalStore(player.onMoment, () => {
+    const us = player.nowUs()
+    return stepUs !== undefined && player.getPlaying().isPlaying ? us - (us % stepUs) : us
+  })
 }
 
 /** A question and its options fit the default layout if together they have at most this many characters. */

@@ -321,12 +321,13 @@ export class Editor {
   /** Resolves to false if the lab refuses the design. */
   private async run(model: DesignModel, renames: Renames, edit: DesignEdit): Promise<boolean> {
     const { lab, player } = this.workspace
-    player.pause()
     const running = renames.size > 0 ? await lab.describeDesign() : null
     const renamed = running === null ? {} : pairServers(running, model, renames)
     const before = lab.getState()
     announceConversion(this.workspace)
-    const { board, run } = await lab.setDesign(model.design, { ...edit, renamed, isLive: true })
+    const { board, run } = await player.suspendFor(() =>
+      lab.setDesign(model.design, { ...edit, renamed, isLive: true }),
+    )
     if (edit.isUnrelated && run.interventions.length < before.run.interventions.length)
       this.report(FAULTS_REMOVED)
     return isSameJson(board.design, model.design)
