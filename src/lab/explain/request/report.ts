@@ -54,11 +54,12 @@ export function reportRequest(
 /** Null for a system that is not under load. */
 export function reportVitals(
   { requests }: System,
-  { timeline }: Recording,
+  recording: Recording,
   { row, us }: Playhead,
 ): Vitals | null {
   if (requests === undefined) return null
-  const view = pictureView(timeline.at(row, us, 'account'), null)
+  const { timeline } = recording
+  const view = pictureView(recording.world({ row, us }), null)
   const rows = timeline.samples.rows.slice(0, Math.floor(us / SAMPLE_INTERVAL_US) + 1)
   return requests.vitals({ trace: timeline.trace, row, view }, { everyUs: SAMPLE_INTERVAL_US, rows })
 }

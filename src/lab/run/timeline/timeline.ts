@@ -28,6 +28,11 @@ export const LOAD_ROWS_PER_S = 250_000
 const WINDOW_ROWS = 1_200_000
 /** A run under load is busy if its last second has more rows than this. */
 const BUSY_ROWS_PER_S = 4_000
+/** A busy run's checkpoints are at least this many events apart, because each costs as much as hundreds of events. */
+export const BUSY_SPACING = 10_000
+/** A long replay leaves a snapshot this many events before its target, so that stepping back from there is quick. */
+export const REWIND_ROWS = 300
+const LONG_REPLAY_ROWS = 5 * REWIND_ROWS
 /** A fork takes over a world that stands just before the change, if that saves replaying this many events. */
 const MIN_SAVED_ROWS = 1_000
 /**
@@ -61,6 +66,8 @@ export interface Checkpoint extends CheckpointInfo {
   readonly snapshot: Snapshot
 }
 
+type ReplayStart = Pick<Checkpoint, 'rows' | 'snapshot'>
+
 interface SharedPrefix {
   readonly trace: Trace
   readonly checkpoints: readonly Checkpoint[]
@@ -89,6 +96,8 @@ export class Timeline implements TraceSource {
   private headWorld: World | null
   private readonly cursors = new Map<Cursor, World>()
   private checkpoints: readonly Checkpoint[]
+  /** The snapshot that the last long replay left. */
+  private rewindPoint: ReplayStart | null = null
   /** The next checkpoint is due when the event count reaches this value. */
   private nextMark = 0
 
@@ -167,7 +176,12 @@ export class Timeline implements TraceSource {
 
   /** True if simulating ahead of the playhead would delay the user's next action noticeably. */
   get isBusy(): boolean {
-    return this.gauges !== undefined && this.rows - this.trace.rowAt(this.endUs - S) > BUSY_ROWS_PER_S
+    return this.isBusyAt(this.endUs)
+  }
+
+  /** `endUs` is the time of the last recorded event, or later. */
+  private isBusyAt(endUs: number): boolean {
+    return this.gauges !== undefined && this.rows - this.trace.rowAt(endUs - S) > BUSY_ROWS_PER_S
   }
 
   get isStateTooLarge(): boolean {
@@ -281,6 +295,7 @@ export class Timeline implements TraceSource {
     this.samples.truncate(this.checkpoints.at(-1)!.us)
     this.headWorld = null
     this.cursors.clear()
+    this.rewindPoint = null
     this.stand()
     this.extendTo(us)
   }
@@ -289,7 +304,7 @@ export class Timeline implements TraceSource {
   private stand(): void {
     const last = this.checkpoints.at(-1)!
     this.endUs = last.us
-    this.nextMark = last.rows + checkpointSpacing(last)
+    this.nextMark = this.findNextMark(last)
     this.keepPrints(this.prints.filter((_, n) => markedAt(n) <= last.rows))
   }
 
@@ -301,7 +316,11 @@ export class Timeline implements TraceSource {
   private mark(): void {
     const mark = this.checkpointOf(this.head)
     this.checkpoints = this.thin([...this.checkpoints, mark])
-    this.nextMark = mark.rows + checkpointSpacing(mark)
+    this.nextMark = this.findNextMark(mark)
+  }
+
+  private findNextMark(last: Checkpoint): number {
+    return last.rows + Math.max(checkpointSpacing(last), this.isBusyAt(last.us) ? BUSY_SPACING : 0)
   }
 
   private thin(checkpoints: readonly Checkpoint[]): readonly Checkpoint[] {
@@ -336,9 +355,18 @@ export class Timeline implements TraceSource {
     const checkpoint = this.checkpoints.findLast(
       (each) => each.rows < rows || (each.rows === rows && (each.us <= us || each.us === rowUs())),
     )!
-    const canGoOn = scratch.rows < rows && scratch.rows >= checkpoint.rows
-    if (!canGoOn) scratch.restore(checkpoint.snapshot)
+    const point = this.rewindPoint
+    const start = point !== null && point.rows > checkpoint.rows && point.rows <= rows ? point : checkpoint
+    const canGoOn = scratch.rows < rows && scratch.rows >= start.rows
+    if (!canGoOn) this.restore(scratch, start, rows)
     while (scratch.rows < rows) scratch.step()
+  }
+
+  private restore(scratch: World, start: ReplayStart, targetRows: number): void {
+    scratch.restore(start.snapshot)
+    if (this.gauges === undefined || targetRows - start.rows < LONG_REPLAY_ROWS) return
+    while (scratch.rows < targetRows - REWIND_ROWS) scratch.step()
+    this.rewindPoint = { rows: scratch.rows, snapshot: scratch.snapshot() }
   }
 }
 
