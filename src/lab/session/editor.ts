@@ -48,7 +48,7 @@ export class SessionEditor extends SessionQueries {
   protected recompute(playhead: Playhead): void {
     if (this.trouble?.isTransient) this.trouble = null
     this.selectRecording()
-    this.recording.extendTo(playhead.us)
+    this.recording.extendAfterEdit(playhead.us)
     this.playhead = this.recording.stay(playhead)
     this.retell()
   }

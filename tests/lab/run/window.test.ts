@@ -8,7 +8,7 @@ import { LATE_MESSAGES, Trace } from '../../../src/engine/trace.ts'
 import { createWorld } from '../../../src/engine/world.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import type { Recording } from '../../../src/lab/run/recording/recording.ts'
-import { Timeline } from '../../../src/lab/run/timeline/timeline.ts'
+import { BUSY_SPACING, REWIND_ROWS, Timeline } from '../../../src/lab/run/timeline/timeline.ts'
 import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts'
 import type { Session } from '../../../src/lab/session/session.ts'
 import { LARGE_DESIGN } from '../../bench/largeDesign.ts'
@@ -151,7 +151,7 @@ test('dragging the load of a busy run simulates nothing ahead, and replays the p
   expectSameMoment(session, 12 * S)
 })
 
-test('a live edit of a quiet run replays neither its opening nor the events since a checkpoint', async () => {
+test('a live edit of a quiet run simulates neither its past nor its future', async () => {
   const session = await open(LARGE_DESIGN)
   const { timeline } = recordingOf(session)
   recordingOf(session).extendTo(4 * S)
@@ -163,14 +163,35 @@ test('a live edit of a quiet run replays neither its opening nor the events sinc
   const components = design.components.map((each) => (each.name === 'catalog' ? { ...each, count: 4 } : each))
   const steps = vi.spyOn(Object.getPrototypeOf(timeline.end), 'observe')
   await session.setDesign({ ...design, components }, { isLive: true })
-  const { frame, run } = session.state
+  const { frame } = session.state
   await session.account()
-  const replayed = steps.mock.calls.length - (run.rows - frame.row)
+  await session.vitals()
+  const simulated = steps.mock.calls.length
   steps.mockRestore()
   expect([timeline.isBusy, frame.atUs]).toEqual([false, editUs])
-  expect(replayed).toBeLessThan(20)
+  expect(simulated).toBeLessThan(20)
   expectSameMoment(session, editUs + 0.2 * S)
   expectSameMoment(session, editUs - 1)
+})
+
+test('a busy run has few checkpoints, and yet stepping back replays little', async () => {
+  const session = await open()
+  session.seek({ us: 3 * S })
+  const { timeline } = recordingOf(session)
+  const [older, newer] = timeline.marks.slice(-2)
+  expect(newer!.rows - older!.rows).toBeGreaterThanOrEqual(BUSY_SPACING)
+  session.seek({ row: newer!.rows - 5 })
+  const { row } = session.state.frame
+  const steps = vi.spyOn(Object.getPrototypeOf(timeline.end), 'observe')
+  for (let back = 1; back <= 3; back++) {
+    session.seek({ by: 'event', step: -1 })
+    expect(session.state.frame.row).toBe(row - back)
+    await session.vitals()
+  }
+  const simulated = steps.mock.calls.length
+  steps.mockRestore()
+  expect(simulated).toBeLessThan(3 * 3 * REWIND_ROWS)
+  expectSameMoment(session, session.state.frame.atUs - 1)
 })
 
 test('the event limit of a design grows with its simulated time', async () => {

@@ -181,10 +181,19 @@ export class Recording {
 
   /** Extends the recording to at least `us`, unless the run reaches its size limit first. A busy run stops at `us`. */
   extendTo(us: number): void {
+    this.extend(us, !this.timeline.isBusy)
+  }
+
+  /** Like `extendTo`, but every run under load stops at `us`, because its next second would delay the edit's frame. */
+  extendAfterEdit(us: number): void {
+    this.extend(us, this.place.sim.gauges === undefined)
+  }
+
+  private extend(us: number, recordsAhead: boolean): void {
     const { timeline } = this
     if (us <= timeline.endUs || timeline.isFull) return
     const aheadUs = Math.max(us, timeline.endUs + MIN_EXTENSION_US)
-    if (!timeline.isBusy) return this.record(aheadUs)
+    if (recordsAhead) return this.record(aheadUs)
     if (us > this.endUs) this.reachFor(Math.min(aheadUs, MAX_RUN_TIME_US))
     this.record(us)
   }
