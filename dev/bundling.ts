@@ -81,7 +81,8 @@ export const pageChunks = {
   groups: [
     { name: 'start', tags: ['$initial' as const], test: (id: string) => !/app[\\/]offline\.ts$/.test(id) },
     chunk('storage', /\/state\/work\/database\.ts$/),
-    // Otherwise the first chunk below that shares these with Design would claim them.
+    // Otherwise the first chunk below that shares these with others would claim them. Design opens with only the first.
+    chunk('toggles', /\/react-aria-components\/.*\/ToggleButton\.m?js$/),
     chunk('widgets', /\/react-aria-components\/.*\/(Checkbox|Slider)\.m?js$/),
     { ...chunk('icons', /\/lucide-react\/.*\/icons\//), minShareCount: 2 },
     ...splitForDesign('catalog', /\/(Marked|NextLesson|SandboxLinks|paletteResults)\.tsx?$/),
@@ -91,9 +92,11 @@ export const pageChunks = {
     ...splitForDesign('figures', /\/(ChartsView|LogView|TimeView)\.tsx$/),
     ...splitForDesign('flow', /\/FlowStage\.tsx$/),
     chunk('stages', /\/(RingStage|DatabaseStage)\.tsx$/),
-    chunk('find', /\/FindFailure\.tsx$/),
+    ...splitForDesign('find', /\/FindFailure\.tsx$/),
     ...splitForDesign('sandbox', /\/(SandboxMode|PuzzleMode)\.tsx$/),
     chunk('design', /\/DesignMode\.tsx$/),
+    chunk('vitals', /\/design\/Vitals\.tsx$/),
+    chunk('task', /\/ChallengePanel\.tsx$/),
     chunk('drills', /\/(DrillBar\.tsx|DesignExports\.tsx|withRate\.ts)$/),
     chunk('editor', /\/base\/editor\/setup\.ts$|\/@lezer\/lr\//),
     chunk('code', /\/features\/code\//),

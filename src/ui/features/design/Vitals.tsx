@@ -1,50 +1,22 @@
-// What is shown below the canvas: the bottleneck, charts of latency and errors, and a typical request.
+// The strip below the canvas: charts of latency and errors, and a typical request.
 
 import { max } from 'd3-array'
 import { scaleLinear } from 'd3-scale'
-import { type ReactNode, use } from 'react'
+import { use } from 'react'
 import { describeOutage } from '../../../kit/outcome/text.ts'
 import type { Vitals } from '../../../kit/pictures/requestPicture.ts'
-import { pluralize } from '../../../kit/system/words.ts'
 import { formatDuration } from '../../base/format.ts'
-import { type Bottleneck, findBottleneck } from '../../figures/board/live.ts'
 import { Band, Line, LineChart } from '../../figures/charts/LineChart.tsx'
 import { toPoints } from '../../figures/charts/plot.ts'
 import { formatSpan } from '../../figures/flow/labels.ts'
 import { Request } from '../../figures/request/Request.tsx'
-import { formatCount } from '../../figures/shared/time.ts'
 import { useWorkspace } from '../../state/workspace.ts'
-import { LiveContext, VitalsContext } from './board/live.tsx'
-import { useBoardPart } from './board/useBoard.ts'
-import './vitals.css'
+import { VitalsContext } from './board/live.tsx'
 
 /** A chart's axis covers at least this many points, so that a young run grows into it. */
 const MIN_POINTS = 100
 const MIN_ERROR_AXIS = 0.05
 const HIGH_ERROR_RATE = 0.01
-
-/** Names the bottleneck if there is one, and otherwise shows its children. */
-export function BottleneckCaption({ children }: { readonly children: ReactNode }) {
-  const bottleneck = findBottleneck(use(LiveContext))
-  const label = useBoardPart(
-    ({ arrangement }) => arrangement.cards.find(({ name }) => name === bottleneck?.component)?.label,
-  )
-  if (bottleneck === null || label === undefined) return children
-  return (
-    <div className="stage-caption" data-bottleneck={bottleneck.component} translate="no">
-      <p>{describeBottleneck(bottleneck, label)}</p>
-    </div>
-  )
-}
-
-function describeBottleneck(
-  { server, perS, capacityPerS, unit, partitions }: Bottleneck,
-  label: string,
-): string {
-  const limit = `can ${unit === 'jobs' ? 'process' : 'serve'} ${formatCount(capacityPerS)}`
-  const source = partitions === null ? '' : ` from ${pluralize(partitions, 'partition')}`
-  return `${server ?? label} gets ${formatCount(perS)} ${unit}/s and ${limit}${source}.`
-}
 
 export function VitalsStrip() {
   const vitals = use(VitalsContext)

@@ -14,6 +14,7 @@ import { GradeControls } from '../../features/challenge/GradeControls.tsx'
 import { Mismatch } from '../../features/challenge/Mismatch.tsx'
 import { Scorecard } from '../../features/challenge/Scorecard.tsx'
 import { useChallenge } from '../../features/challenge/useChallenge.ts'
+import { BottleneckCaption } from '../../features/design/BottleneckCaption.tsx'
 import { LiveProvider, useIsRunning } from '../../features/design/board/live.tsx'
 import { useBoard, useBoardPart } from '../../features/design/board/useBoard.ts'
 import { Controls, type Panel } from '../../features/design/Controls.tsx'
@@ -24,7 +25,6 @@ import { Palette } from '../../features/design/Palette.tsx'
 import { Problem, Status } from '../../features/design/Status.tsx'
 import { TextPanel } from '../../features/design/text/TextPanel.tsx'
 import { EditorContext, useEditorPart, useOpenEditor } from '../../features/design/useEditor.ts'
-import { BottleneckCaption, VitalsStrip } from '../../features/design/Vitals.tsx'
 import { DocumentTitle } from '../../features/header/DocumentTitle.tsx'
 import { Header } from '../../features/header/Header.tsx'
 import { Caption } from '../../features/sandbox/Caption.tsx'
@@ -41,15 +41,26 @@ import { isChallenge } from '../../state/view.ts'
 import { useLabPart, useViewPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { Shell } from '../Shell.tsx'
 import { DesignPanel } from './DesignPanel.tsx'
-import { TraceDrawer } from './SandboxPanel.tsx'
+import { TraceDrawer } from './TraceDrawer.tsx'
 import '../../features/sandbox/sandbox.css'
 import '../../features/design/design.css'
 import '../../features/design/properties.css'
+import '../../features/design/vitals.css'
 import '../../features/challenge/scorecard.css'
 
 const InterviewDesk = lazyView(
   async () => (await import('../../features/interview/InterviewDesk.tsx')).InterviewDesk,
 )
+
+const VitalsStrip = lazyView(
+  async () => (await import('../../features/design/Vitals.tsx')).VitalsStrip,
+  EmptyVitals,
+)
+
+/** Takes the strip's room, so that the canvas does not move when the charts have loaded. */
+function EmptyVitals() {
+  return <div className="design-vitals" />
+}
 
 export function DesignMode() {
   const editor = useOpenEditor()
@@ -152,6 +163,7 @@ interface SceneProps {
 const Scene = memo(function Scene({ challenge, sandbox, toolbox, panel, onPanel }: SceneProps) {
   const isLoaded = useEditorPart(({ board }) => board !== null)
   const isLarge = useEditorPart(({ board }) => board !== null && hasLargeCards(board.design))
+  const isDrawn = useBoardPart((state) => state.isDrawn)
   const hasText = panel === 'text'
   // The charts give way to whatever else needs the room, unless the user has chosen.
   const isCrowded =
@@ -173,7 +185,7 @@ const Scene = memo(function Scene({ challenge, sandbox, toolbox, panel, onPanel 
           <EventCaption />
         </BottleneckCaption>
         <Problem />
-        {hasCharts && <VitalsStrip />}
+        {hasCharts && (isDrawn ? <VitalsStrip /> : <EmptyVitals />)}
         <RunLimit />
       </div>
     </LiveProvider>

@@ -7,7 +7,6 @@ import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
 import { lazyView } from '../../base/lazy.ts'
 import { Brief } from '../../features/challenge/Brief.tsx'
-import { ChallengePanel } from '../../features/challenge/ChallengePanel.tsx'
 import { useIsRunning } from '../../features/design/board/live.tsx'
 import { DocumentButtons } from '../../features/design/DocumentButtons.tsx'
 import { Properties } from '../../features/design/Properties.tsx'
@@ -15,8 +14,11 @@ import { LaterChanges, RemoveFaults, useFaultCount } from '../../features/design
 import { useEditor, useEditorPart } from '../../features/design/useEditor.ts'
 import type { Experiment } from '../../features/sandbox/useExperiment.ts'
 import { useLabPart, useViewPart } from '../../state/workspace.ts'
-import { SandboxPanel } from './SandboxPanel.tsx'
 
+const SandboxPanel = lazyView(async () => (await import('./SandboxPanel.tsx')).SandboxPanel)
+const ChallengePanel = lazyView(
+  async () => (await import('../../features/challenge/ChallengePanel.tsx')).ChallengePanel,
+)
 const InterviewBar = lazyView(
   async () => (await import('../../features/interview/InterviewBar.tsx')).InterviewBar,
 )

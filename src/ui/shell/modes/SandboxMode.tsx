@@ -31,7 +31,8 @@ import { useOpenRecord } from '../../state/work/autosave.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
 import { Loading } from '../Loading.tsx'
 import { Shell } from '../Shell.tsx'
-import { SandboxPanel, TraceDrawer } from './SandboxPanel.tsx'
+import { SandboxPanel } from './SandboxPanel.tsx'
+import { TraceDrawer } from './TraceDrawer.tsx'
 import '../../features/sandbox/sandbox.css'
 
 const ClusterTools = lazyView(

@@ -3,7 +3,6 @@
 import { useMemo } from 'react'
 import { selectLines } from '../../../lab/explain/account/picture.ts'
 import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
-import { Boundary } from '../../base/Boundary.tsx'
 import { lazyView } from '../../base/lazy.ts'
 import { DrillOutcome } from '../../features/challenge/DrillOutcome.tsx'
 import { FindFailure } from '../../features/find/FindFailure.tsx'
@@ -17,17 +16,9 @@ import { WhatHappened } from '../../features/sandbox/WhatHappened.tsx'
 import { addHistoryEntry } from '../../state/history/visit.ts'
 import { useGradedDrill } from '../../state/hooks/useGradedDrill.ts'
 import { writeAddress } from '../../state/openLink.ts'
-import { useViewPart, useWorkspace } from '../../state/workspace.ts'
+import { useWorkspace } from '../../state/workspace.ts'
 
-const SandboxDrawer = lazyView(
-  async () => (await import('../../features/sandbox/SandboxDrawer.tsx')).SandboxDrawer,
-)
 const Collision = lazyView(async () => (await import('../../features/sandbox/Collision.tsx')).Collision)
-
-export function TraceDrawer() {
-  const traced = useViewPart((view) => view.traced)
-  return <Boundary what="this trace">{traced && <SandboxDrawer traced={traced} />}</Boundary>
-}
 
 interface Props {
   readonly sandbox: SandboxPicture
