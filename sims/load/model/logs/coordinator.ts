@@ -141,8 +141,8 @@ function endRebalance({ disk }: State, group: ConsumerGroup, ctx: LogCtx): void 
   const shares = assignPartitions(group, queuePlan(ctx).partitions)
   const next = queuePartsOf(ctx).map((part) => committedOffsetOf(disk, box, part))
   write(disk, box, { generation: group.generation, next }, ctx)
-  if (queuePlan(ctx).sample !== undefined) return ctx.note('assignsSample', box, group.generation)
-  ctx.note('assigns', box, group.members.length, queuePlan(ctx).partitions, group.generation)
+  if (queuePlan(ctx).sample !== undefined) ctx.note('assignsSample', box, group.generation)
+  else ctx.note('assigns', box, group.members.length, queuePlan(ctx).partitions, group.generation)
   group.members.forEach(({ id }, i) => {
     const parts = shares[i]!.map((part) => [part, next[part]!] as const)
     ctx.send(id, { type: 'Assign', generation: group.generation, parts })
