@@ -8,7 +8,7 @@ import { countReading } from './faultImpact.ts'
 import type { Json, Scalar } from './json.ts'
 import { monotonicUs, type Node } from './node.ts'
 import { complete, invoke } from './operations.ts'
-import type { Ctx, LogKey, Message, NodeId, Outcome, Plan, Request, Settings } from './process.ts'
+import type { Ctx, Layout, LogKey, Message, NodeId, Outcome, Plan, Request, Settings } from './process.ts'
 import { EVENTS_PER_APPEND } from './stateSize.ts'
 import { requestSync } from './syncs.ts'
 import { clearTimer, setTimer } from './timers.ts'
@@ -89,8 +89,8 @@ export class NodeContext implements Ctx {
     return min + Math.floor(this.random(purpose) * (max - min + 1))
   }
 
-  send(to: NodeId, message: Message): void {
-    send(this.world, this.node, to, message, true)
+  send(to: NodeId, message: Message, layout?: Layout<never>): void {
+    send(this.world, this.node, to, message, true, layout as Layout<Message> | undefined)
   }
 
   sendAtOnce(to: NodeId, message: Message): void {

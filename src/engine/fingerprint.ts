@@ -2,6 +2,8 @@
 // involved. The hash uses two 32-bit lanes of integer multiplication, so it is identical in every JavaScript engine.
 // Equal fingerprints mean equal runs.
 
+import type { Layout, Message } from './process.ts'
+
 const LANE_A = 0x9e3779b1 | 0
 const LANE_B = 0x85ebca6b | 0
 const TWO_32 = 4294967296
@@ -70,6 +72,12 @@ export class Fingerprint {
     const items = Array.isArray(v) ? v : keysAndValues(v as Record<string, unknown>)
     this.int(items.length)
     for (const item of items) this.canonical(item)
+  }
+
+  message(message: Message, layout?: Layout<Message>): void {
+    if (layout === undefined) return this.record(message as unknown as Record<string, unknown>)
+    this.text(message.type)
+    layout(message, this)
   }
 
   array(items: readonly unknown[]): void {

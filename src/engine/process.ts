@@ -102,9 +102,9 @@ export interface Ctx<
 
   /**
    * Sends a message. If a requested sync is still pending, the message is held until the sync completes, so that a node
-   * never acknowledges state that is not yet durable.
+   * never acknowledges state that is not yet durable. A layout makes sending faster, and changes nothing else.
    */
-  send(to: NodeId, message: M): void
+  send(to: NodeId, message: M, layout?: Layout<never>): void
   /**
    * Sends a message without waiting for a pending sync. Use it only for messages that do not depend on durable state.
    */
@@ -187,3 +187,15 @@ export interface Process<Disk, Memory, M extends Message = Message, S extends Sy
 /** A process with its state types erased, as the engine sees it. */
 // biome-ignore lint/suspicious/noExplicitAny: the engine hands each process back its own state, whatever its type
 export type AnyProcess = Process<any, any, any>
+
+/**
+ * Declares the fields of a frequent message, which the engine otherwise enumerates to measure, hash and record it. It
+ * writes every field except `type` and `$meta`, in the message's own order, and returns a small number that tells which
+ * of the optional fields the message has. No field may be a list.
+ */
+export type Layout<M> = (message: M, out: FieldWriter) => number
+
+export interface FieldWriter {
+  number(field: number): void
+  value(field: unknown): void
+}

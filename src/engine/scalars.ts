@@ -57,8 +57,15 @@ export class Scalars extends Column<Uint8Array> {
 
   /** Appends a value. An object is stored as null, and an array as its length only. */
   push(value: unknown): void {
-    if (typeof value === 'number' && (value & (SMALL - 1)) === value) this.put(NATURAL, value)
-    else this.pushOther(value)
+    if (typeof value === 'number') this.pushNumber(value)
+    else if (typeof value === 'string') this.put(TEXT, this.texts.idOf(value))
+    else if (typeof value !== 'object') this.put(OTHER, value ? TRUE : FALSE)
+    else this.put(OTHER, Array.isArray(value) ? ARRAY + value.length : NULL)
+  }
+
+  pushNumber(value: number): void {
+    if ((value & (SMALL - 1)) === value) this.put(NATURAL, value)
+    else this.pushRare(value)
   }
 
   /**
@@ -93,13 +100,6 @@ export class Scalars extends Column<Uint8Array> {
   /** Returns a copy-on-write fork with the same values. */
   fork(): Scalars {
     return new Scalars(this.texts).beginAs(this)
-  }
-
-  private pushOther(value: unknown): void {
-    if (typeof value === 'string') this.put(TEXT, this.texts.idOf(value))
-    else if (typeof value === 'number') this.pushRare(value)
-    else if (typeof value !== 'object') this.put(OTHER, value ? TRUE : FALSE)
-    else this.put(OTHER, Array.isArray(value) ? ARRAY + value.length : NULL)
   }
 
   private pushRare(value: number): void {

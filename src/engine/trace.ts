@@ -10,7 +10,7 @@ import type { MessageRef } from './intervention.ts'
 import type { Scalar } from './json.ts'
 import { Shapes } from './packed.ts'
 import { IN_PAGE, PAGE_BITS, PAGE_ROWS, Pages } from './pages.ts'
-import type { Message, NodeId } from './process.ts'
+import type { Layout, Message, NodeId } from './process.ts'
 import { Scalars, StringTable } from './scalars.ts'
 import { FIELDS, LATENCY, messagePage, NTH, notePage, rowPage, WAITED } from './tracePages.ts'
 
@@ -177,6 +177,7 @@ export class Trace {
     by: number,
     dueUs: number,
     message: Message,
+    layout?: Layout<Message>,
   ): void {
     if (id !== this.messages) fail(`message ${id} recorded as number ${this.messages}`)
     const { values } = this
@@ -196,7 +197,7 @@ export class Trace {
     values.push(row - by)
     values.push(dueUs - this.atUs(row))
     values.push(nth)
-    page.shape[i] = this.shapes.pack(message, values)
+    page.shape[i] = this.shapes.pack(message, values, layout)
   }
 
   delivered(id: number, row: number): void {

@@ -17,27 +17,41 @@ import {
   openLink,
 } from './network.ts'
 import type { Flight, Node } from './node.ts'
-import type { Message, NodeId } from './process.ts'
+import type { Layout, Message, NodeId } from './process.ts'
 import { batchedItems } from './stateSize.ts'
 import type { LossReason } from './trace.ts'
 import type { World } from './world.ts'
 
 /** Transmits the message now, or, if `waitsForDisk` is set, once all previously requested syncs have completed. */
-export function send(world: World, node: Node, to: NodeId, message: Message, waitsForDisk: boolean): void {
+export function send(
+  world: World,
+  node: Node,
+  to: NodeId,
+  message: Message,
+  waitsForDisk: boolean,
+  layout?: Layout<Message>,
+): void {
   const receiver = world.indexOf[to]
   if (receiver === undefined || receiver === node.index) fail(`${node.id} cannot send to ${to}`)
-  world.sizeCheckRow -= batchedItems(message)
+  if (layout === undefined) world.sizeCheckRow -= batchedItems(message)
   const { asked, synced } = node.diskState
   if (asked > synced && waitsForDisk)
     node.outbox.push({ to: receiver, message, writes: asked, cause: world.row })
-  else transmit(world, node.index, receiver, message, world.row)
+  else transmit(world, node.index, receiver, message, world.row, layout)
 }
 
 /**
  * Puts the message on the link now. `cause` is the row in which the handler sent it, which is earlier than the current
  * row if the message waited for a sync.
  */
-export function transmit(world: World, from: number, to: number, message: Message, cause: number): void {
+export function transmit(
+  world: World,
+  from: number,
+  to: number,
+  message: Message,
+  cause: number,
+  layout?: Layout<Message>,
+): void {
   const link = linkBetween(world, from, to)
   const nth = link.nth++
   const { streams } = world
@@ -48,8 +62,8 @@ export function transmit(world: World, from: number, to: number, message: Messag
   const isLost = link.loss > 0 && drawFor('loss', link, streams) < link.loss
   const isDoubled = link.duplicate > 0 && drawFor('duplicate', link, streams) < link.duplicate
   const dueUs = world.nowUs + latencyUs
-  const slot = launch(world, from, to, message, nth, dueUs, cause)
-  world.print.record(message as unknown as Record<string, unknown>)
+  const slot = launch(world, from, to, message, nth, dueUs, cause, layout)
+  if (world.isHashed) world.print.message(message, layout)
   if (link.latencyBy !== null) countMessage(world, link.latencyBy, world.queue.message[slot]!)
   if (extraUs > 0) countMessage(world, link.reorderBy, world.queue.message[slot]!)
   if (isLost || link.cutBy !== null) scheduleAtMidpoint(world, slot, isLost ? LOSE : WALL, latencyUs)
@@ -68,6 +82,7 @@ export function launch(
   nth: number,
   dueUs: number,
   cause: number,
+  layout?: Layout<Message>,
 ): number {
   const { queue, nowUs, row } = world
   const slot = queue.allocate()
@@ -81,7 +96,7 @@ export function launch(
   queue.sentUs[slot] = nowUs
   queue.dueUs[slot] = dueUs
   queue.payload[slot] = message
-  if (world.trace !== null) world.trace.sent(id, from, to, nth, row, cause, dueUs, message)
+  if (world.trace !== null) world.trace.sent(id, from, to, nth, row, cause, dueUs, message, layout)
   return slot
 }
 

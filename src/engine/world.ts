@@ -43,6 +43,8 @@ import type { WorldSpec } from './worldSpec.ts'
 export interface WorldOptions {
   readonly trace?: Trace | null
   readonly faultListener?: FaultListener | null
+  /** False saves the time of hashing messages. The run then has no fingerprint. */
+  readonly isHashed?: boolean
 }
 
 /** An order that was sent to a paused node. It is handled when the node resumes. */
@@ -68,6 +70,7 @@ export class World {
   readonly farthestUs: number
   readonly queue = new EventQueue()
   readonly print = new Fingerprint()
+  readonly isHashed: boolean
   trace: Trace | null
 
   nowUs = 0
@@ -117,6 +120,7 @@ export class World {
     this.farthestUs = farthestUs(spec.nodes)
     this.trace = options.trace ?? null
     this.faultListener = options.faultListener ?? null
+    this.isHashed = options.isHashed ?? true
     this.settings = spec.settings
     this.broken = Object.fromEntries(spec.broken.map((rule) => [rule, true]))
     this.network = spec.network(spec.settings)
@@ -200,6 +204,7 @@ export class World {
 
   /** The hash of all events so far, as sixteen hexadecimal digits. */
   fingerprint(): string {
+    assert(this.isHashed, 'the run is hashed')
     return this.print.toString()
   }
 

@@ -33,6 +33,6 @@ export function tryLoad({ sim, scenario }: Place, document: RunDocument, perS: n
   if (sim.underLoad === undefined) throw new Error(`assertion failed: ${sim.id} is under load`)
   return sim.underLoad.measure(designedNodesOf({ sim, scenario }), perS, (topology) => {
     const spec = specOfRun({ sim, scenario: { ...scenario, topology } }, document, [])
-    return createWorld({ ...spec, observer: null })
+    return createWorld({ ...spec, observer: null }, { isHashed: false })
   })
 }

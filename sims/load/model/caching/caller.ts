@@ -40,6 +40,10 @@ export function onCacheEnd(
   return ''
 }
 
+export function involvesCache({ cache, unlessHit, invalidates }: Hop): boolean {
+  return cache?.mode === 'lookaside' || unlessHit !== undefined || invalidates !== undefined
+}
+
 /**
  * Handles a successful reply from a lookaside cache or its origin. A reply from the cache is recorded as a hit or a
  * miss. A reply from the origin fills or invalidates the cache.
@@ -61,6 +65,8 @@ export function updateCaches(
     setCacheBit(job, hops[one.hop]!)
   }
   if ((unlessHit ?? invalidates) === undefined) return
+  // A read that missed no cache has nothing to fill.
+  if (job.misses === null && !isWriteHop(job, hops[one.hop]!)) return
   const key = jobRowKeyOf(job, hops[one.hop]!) ?? job.about?.key
   if (key === undefined) return
   const { version = 0, ageUs = 0, row } = answer

@@ -63,17 +63,17 @@ export function isFull({ list, free }: CallAttempts): boolean {
   return free.length === 0 && list.length >= MAX_OPEN
 }
 
-/** Appends an attempt to its list and returns its call number. */
+/** Appends an attempt to its list and returns it. */
 export function openAttempt(
   tries: CallAttempts,
   ends: ListEnds,
   call: Omit<CallAttempt, 'c' | 'isParked' | 'twin' | 'before' | 'after'>,
-): number {
+): CallAttempt {
   const { list, free } = tries
   const c = free.pop() ?? list.length
   const at = slotOf(c)
   const { call: index, job, hop, number, server, sentUs, dueUs } = call
-  list[at] = {
+  const attempt = {
     c,
     call: index,
     job,
@@ -87,10 +87,11 @@ export function openAttempt(
     before: ends.last,
     after: -1,
   }
+  list[at] = attempt
   if (ends.last < 0) ends.first = at
   else list[ends.last]!.after = at
   ends.last = at
-  return c
+  return attempt
 }
 
 /** The open attempt with this call number, or null if it has ended. */

@@ -7,7 +7,7 @@ import type { Timer } from '../../system.ts'
 import { onDataReply } from '../actions/caller.ts'
 import { afterLastAttempt, reportFailure } from '../actions/failures.ts'
 import { generateId, takeLeasedId } from '../actions/ids.ts'
-import { onCacheEnd, updateCaches } from '../caching/caller.ts'
+import { involvesCache, onCacheEnd, updateCaches } from '../caching/caller.ts'
 import { routeToLeader } from '../kafka/client.ts'
 import { onLeaders, onMetadataTimer } from '../kafka/producer.ts'
 import { type CallFailure, type Cause, isLongestWait } from '../requests/causes.ts'
@@ -61,11 +61,12 @@ export function advanceJob<Memory extends CallerMemory>(
   const hops = hopsOf(job, ctx)
   const waitUs = job.step < 0 && job.hasAction ? generateId(memory, job, ctx) : 0
   if (waitUs > 0) return addToAgenda(memory, waitUs, at, AWAITS_ID, ctx)
-  if (job.why !== '' || job.open !== 0 || !beginNextStep(job, hops)) return done(memory, at, ctx)
+  const first = job.why !== '' || job.open !== 0 ? -1 : beginNextStep(job, hops)
+  if (first < 0) return done(memory, at, ctx)
   const { step } = job
-  for (let i = 0; i < hops.length; i++) {
+  for (let i = first; i < hops.length; i++) {
     const hop = hops[i]!
-    if (hop.step !== step || !needsCall(job, hop)) continue
+    if (i > first && (hop.step !== step || !needsCall(job, hop))) continue
     if (hop.asyncMode === undefined || isLeaseJob(job)) startAttempt(memory, i, at, 1, ctx, done)
     else {
       startDetached(memory, forkJob(job, hop, ctx), i, ctx)
@@ -101,10 +102,7 @@ function startAttempt<Memory extends CallerMemory>(
   if (plan.counts && ctx.broken.countsLocally === true) return settle(memory, at, null, plan, ctx, done)
   if (plan.data?.operation === 'id' && takeLeasedId(memory, job, plan.box, ctx))
     return settle(memory, at, null, plan, ctx, done)
-  const key = routingKey(job, plan, ctx)
-  const chosen =
-    call.driver === null ? routeHop(call, plan, job, key, ctx) : routeByRole(call, plan, job, key, ctx)
-  const server = call.producers === null ? chosen : routeToLeader(call.producers, plan, chosen, key)
+  const server = pickServer(call, plan, job, ctx)
   const why = failFastReason(memory, job, plan, server, ctx)
   if (why !== '') {
     const result = onCacheEnd(job, call, plan, why, true, ctx)
@@ -116,6 +114,14 @@ function startAttempt<Memory extends CallerMemory>(
   // Calls to a sharded callee are not hedged, because only one server has the key.
   if (plan.hedgeUs > 0 && number === 1 && !isSharded(plan) && call.driver === null && call.producers === null)
     addToAgenda(memory, plan.hedgeUs, c, HEDGE, ctx)
+}
+
+function pickServer(call: Call, hop: Hop, job: Job, ctx: LoadCtx): number {
+  const { driver, producers } = call
+  const usesKey = hop.choose === 'key' || driver !== null || producers !== null
+  const key = usesKey ? routingKey(job, hop, ctx) : 0
+  const chosen = driver === null ? routeHop(call, hop, job, key, ctx) : routeByRole(call, hop, job, key, ctx)
+  return producers === null ? chosen : routeToLeader(producers, hop, chosen, key)
 }
 
 function failFast(cause: FailureReason, { box }: Hop, ctx: LoadCtx, why = cause): CallFailure {
@@ -150,10 +156,11 @@ function onAnswer<Memory extends CallerMemory>(
   if (m.why === 'moved') return onMoved(memory, one, from, ctx)
   const found = foundVersionOf(m)
   const job = memory.jobs.list[one.job]!
-  if (found !== null && (m.flow === undefined || !hopOf(memory, one, ctx).isCacheOnly)) job.found = found
+  const hop = hopsOf(job, ctx)[one.hop]!
+  if (found !== null && (!hop.isCacheOnly || m.flow === undefined)) job.found = found
   if (job.isDetached) ctx.note('asyncReply', job.n, from)
-  if (m.why === '') updateCaches(job, memory.calls, one, m, ctx)
-  if (m.why === '' && job.hasAction) onDataReply(memory, job, hopOf(memory, one, ctx), m, ctx)
+  if (m.why === '' && involvesCache(hop)) updateCaches(job, memory.calls, one, m, ctx)
+  if (m.why === '' && job.hasAction) onDataReply(memory, job, hop, m, ctx)
   endAttempt(memory, one, m.why, ctx, done, m.$meta?.cause)
 }
 
@@ -183,8 +190,8 @@ function endAttempt<Memory extends CallerMemory>(
   origin?: Cause,
 ): void {
   const call = memory.calls[one.call]!
-  const plan = hopOf(memory, one, ctx)
   const job = memory.jobs.list[one.job]!
+  const plan = hopsOf(job, ctx)[one.hop]!
   const nowUs = ctx.now()
   const why = toResponse(cause)
   const waitUs = nowUs - one.sentUs
@@ -198,9 +205,31 @@ function endAttempt<Memory extends CallerMemory>(
   const isFailure = why !== '' && !(plan.counts && why === 'limit')
   const isBroken = plan.triesNextServer === true && isConnectionFailure(job, one, cause, nowUs)
   recordCallOutcome(call, plan, one.server, isFailure, nowUs, ctx)
-  recordServerOutcome(call, plan, one.server, plan.triesNextServer ? isBroken : isFailure, ctx)
-  if (waitsForTwin(memory, call, one, isFailure, ctx)) return
+  if (plan.ejectAfter > 0)
+    recordServerOutcome(call, plan, one.server, plan.triesNextServer ? isBroken : isFailure, ctx)
+  if (one.twin >= 0 && waitsForTwin(memory, call, one, isFailure, ctx)) return
+  if (why === '') return settle(memory, one.job, null, plan, ctx, done)
   if (isBroken && tryNextServer(memory, one, cause, ctx)) return
+  retryOrFail(memory, one, { cause, origin, isFailure }, ctx, done)
+}
+
+interface Rejection {
+  readonly cause: FailureReason
+  /** The cause that the reply named. */
+  readonly origin: Cause | undefined
+  readonly isFailure: boolean
+}
+
+function retryOrFail<Memory extends CallerMemory>(
+  memory: Memory,
+  one: CallAttempt,
+  { cause, origin, isFailure }: Rejection,
+  ctx: LoadCtx,
+  done: OnCallsDone<Memory>,
+): void {
+  const [call, job, plan] = [memory.calls[one.call]!, memory.jobs.list[one.job]!, hopOf(memory, one, ctx)]
+  const nowUs = ctx.now()
+  const why = toResponse(cause)
   const failure = isFailure &&
     job.hasAction && { server: plan.to[one.server]!, why, isTimeout: one.dueUs <= nowUs }
   if (isFailure && mayRetry(memory, call, plan, one, nowUs, ctx)) {
@@ -271,23 +300,27 @@ function settle<Memory extends CallerMemory>(
 ): void {
   const job = memory.jobs.list[at]!
   if (job.isDetached) return endDetachedJob(memory, at, hop, failure, ctx)
-  const why = failure?.why ?? ''
+  if (failure !== null) applyFailure(memory, job, failure, hop, ctx)
+  job.open--
+  if (job.open === 0) advanceJob(memory, at, ctx, done)
+}
+
+function applyFailure(memory: CallerMemory, job: Job, failure: CallFailure, hop: Hop, ctx: LoadCtx): void {
+  const { why } = failure
   const { optional, counts } = hop
-  if (optional && why !== '') {
+  if (optional) {
     memory.calls[hop.call]!.missed++
     if (!counts) ctx.note('skips', job.n, memory.calls[hop.call]!.box)
   }
-  const isDecided = counts && (why === 'limit' || why === '')
+  const isDecided = counts && why === 'limit'
   if (counts && optional && !isDecided) {
     job.isUncounted = true
     ctx.note('uncounted', job.n, why)
   }
-  if (failure !== null && (!optional || isDecided) && job.why === '') {
+  if ((!optional || isDecided) && job.why === '') {
     job.why = why
     job.cause = job.isUncounted ? { ...failure.cause, failedOpen: ctx.id } : failure.cause
   }
-  job.open--
-  if (job.open === 0) advanceJob(memory, at, ctx, done)
 }
 
 /** Handles the timers that belong to calls. Returns false for any other timer. */

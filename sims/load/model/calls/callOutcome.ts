@@ -49,7 +49,7 @@ export function recordServerOutcome(
   ctx: LoadCtx,
 ): void {
   const nowUs = ctx.now()
-  if (plan.ejectAfter > 0 && recordOutlierResult(call.servers, server, plan, isFailure, nowUs)) {
+  if (recordOutlierResult(call.servers, server, plan, isFailure, nowUs)) {
     ctx.note('ejected', plan.to[server]!, plan.ejectAfter, call.servers[server]!.outUntilUs - nowUs)
     refreshUsableServers(call, plan, ctx)
   }

@@ -4,11 +4,13 @@
 import type { FlowHopPlan } from '../../../../src/design/flowPlan.ts'
 import type { CallPlan } from '../../../../src/design/plan.ts'
 
-type Field = keyof CallPlan | keyof FlowHopPlan | 'call'
+type Field = keyof CallPlan | keyof FlowHopPlan | 'call' | 'isUnconditional' | 'ownKeyspaces'
 
 export function withEveryField<Hop extends CallPlan & FlowHopPlan>(hop: Hop): Hop {
   const blank: Record<Field, undefined> = {
     call: undefined,
+    isUnconditional: undefined,
+    ownKeyspaces: undefined,
     box: undefined,
     pathId: undefined,
     legs: undefined,

@@ -1,7 +1,7 @@
 // Resolves the hops that a node makes for a request. Without flows, each of the node's calls is one hop.
 
 import type { FlowHopPlan } from '../../../../src/design/flowPlan.ts'
-import { boxPlan, type CallPlan, type HopPlan } from '../../../../src/design/plan.ts'
+import { boxPlan, type CallPlan, cachePlan, type HopPlan } from '../../../../src/design/plan.ts'
 import type { Plan } from '../../../../src/kit/index.ts'
 import { legOf, NO_FLOW } from '../requests/requestMetadata.ts'
 import type { Job } from '../servers/jobs.ts'
@@ -10,7 +10,13 @@ import { withEveryField } from './hopShape.ts'
 export interface Hop extends CallPlan, FlowHopPlan {
   /** The index of the call's state in the node's memory. */
   readonly call: number
+  /** True if only a request's action can make it skip this hop. */
+  readonly isUnconditional: boolean
+  /** The keyspaces of the calling node, if that is a cache. */
+  readonly ownKeyspaces: number | undefined
 }
+
+type PlannedHop = Omit<Hop, 'isUnconditional' | 'ownKeyspaces'>
 
 interface Planned {
   readonly plan: Plan
@@ -38,12 +44,27 @@ export function hopsOf({ leg }: Job, node: Planned): readonly Hop[] {
 }
 
 function resolve(plan: Plan): Resolved {
-  const resolved = { plan, lists: resolveHops({ plan }).map((hops) => hops.map(withEveryField)) }
+  const resolved = {
+    plan,
+    lists: resolveHops({ plan }).map((hops) => hops.map((hop) => classify(hop, plan))),
+  }
   resolvedPlans.set(plan, resolved)
   return resolved
 }
 
-function resolveHops(node: Planned): Hop[][] {
+function classify(hop: PlannedHop, plan: Plan): Hop {
+  const { share, only, unlessHit, onlyIfDown, lease, asyncMode } = hop
+  const isUnconditional =
+    share === 1 &&
+    only === undefined &&
+    !unlessHit &&
+    !onlyIfDown &&
+    lease !== 'only' &&
+    asyncMode !== 'changes'
+  return withEveryField({ ...hop, isUnconditional, ownKeyspaces: cachePlan({ plan }).keyspaces })
+}
+
+function resolveHops(node: Planned): PlannedHop[][] {
   const { calls, hops = [] } = boxPlan(node)
   const plain = Object.entries(calls).map(([box, plan], call) => ({ ...plan, box, call }))
   const shared = new Map(

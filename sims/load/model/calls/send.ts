@@ -33,7 +33,7 @@ export function send(
   const nowUs = ctx.now()
   if (call.first < 0) ctx.setTimer(call.timeout, plan.timeoutUs)
   const dueUs = nowUs + plan.timeoutUs
-  const c = openAttempt(memory.tries, call, {
+  const attempt = openAttempt(memory.tries, call, {
     call: plan.call,
     hop: index,
     job: at,
@@ -49,10 +49,10 @@ export function send(
     call.again++
     ctx.note(repeat, job.n, plan.to[server]!, number)
   }
-  transmit(memory, findAttempt(memory.tries, c)!, ctx)
+  transmit(memory, attempt, ctx)
   if (call.driver !== null) watchCalls(call, plan, ctx)
   if (call.producers !== null) watchProducers(call, plan, ctx)
-  return c
+  return attempt.c
 }
 
 /**
@@ -90,7 +90,7 @@ export function waitsForTwin(
   isFailure: boolean,
   ctx: LoadCtx,
 ): boolean {
-  const other = twin < 0 ? null : findAttempt(memory.tries, twin)
+  const other = findAttempt(memory.tries, twin)
   if (other === null) return false
   other.twin = -1
   if (isFailure) return true

@@ -6,22 +6,30 @@ import { hashOf, mix, unit } from '../structures/hash.ts'
 import { cacheBitsOf, type Hop, isWriteHop } from './hops.ts'
 
 /**
- * Advances the job to the next step that has a call to make, and returns false if there is none. All calls in the step
- * are counted before any is sent. Otherwise a call that finishes immediately could end the step early.
+ * Advances the job to the next step that has a call to make, and returns the index of its first hop, or -1 if there is
+ * no such step. All calls in the step are counted before any is sent. Otherwise a call that finishes immediately could end the step early.
  */
-export function beginNextStep(job: Job, hops: readonly Hop[]): boolean {
-  job.step++
-  let hasMore = false
-  for (const hop of hops) {
-    if (hop.step === job.step && needsCall(job, hop)) job.open++
-    if (hop.step >= job.step) hasMore = true
+export function beginNextStep(job: Job, hops: readonly Hop[]): number {
+  let first = -1
+  for (let hasMore = true; hasMore && first < 0;) {
+    const step = ++job.step
+    hasMore = false
+    for (let i = 0; i < hops.length; i++) {
+      const hop = hops[i]!
+      if (hop.step >= step) hasMore = true
+      if (hop.step === step && needsCall(job, hop) && job.open++ === 0) first = i
+    }
   }
-  return job.open > 0 || (hasMore && beginNextStep(job, hops))
+  return first
 }
 
 /** True if the job makes this hop. The choice is deterministic, so every retry of a request makes the same calls. */
 export function needsCall(job: Job, hop: Hop): boolean {
   if (isLeaseJob(job)) return hop.lease !== undefined
+  return (hop.isUnconditional && !job.hasAction) || meetsConditions(job, hop)
+}
+
+function meetsConditions(job: Job, hop: Hop): boolean {
   if (hop.lease === 'only' || hop.asyncMode === 'changes' || isSkipped(job, hop) || isDecided(job, hop))
     return false
   return isInShare(job.size, hop)

@@ -1,6 +1,6 @@
 // Builds and sends the request message of an open call.
 
-import { boxPlan, type CallPlan, cachePlan } from '../../../../src/design/plan.ts'
+import { boxPlan, type CallPlan } from '../../../../src/design/plan.ts'
 import { keyIn, keyOutside } from '../../../../src/design/rowKeys.ts'
 import { jobRowKeyOf, leaseLineage, withStep } from '../actions/caller.ts'
 import type { DataMemory } from '../actions/events.ts'
@@ -9,6 +9,7 @@ import { assignSequence, streamIndexOf } from '../kafka/client.ts'
 import { buildSharedLimitRequest, type SharedLimitRequest } from '../limits/limits.ts'
 import { jobEpoch, stamp } from '../requests/epochs.ts'
 import { tagsAfter } from '../requests/flowTags.ts'
+import { ASK_LAYOUT } from '../requests/layouts.ts'
 import type { Ask, RequestMetadata } from '../requests/messages.ts'
 import { isWrite, NO_FLOW, withMetadata } from '../requests/requestMetadata.ts'
 import type { FleetMemory } from '../sampling/weight.ts'
@@ -37,7 +38,7 @@ export interface CallerMemory extends DataMemory, FleetMemory {
  */
 export function routingKey(job: Job, plan: Hop, ctx: LoadCtx): number {
   const limit = sharedLimit(job, plan, ctx)
-  return limit === null ? (jobRowKeyOf(job, plan) ?? originKeyOf(job, ctx) ?? job.size) : hashOf(limit.whose)
+  return limit === null ? (jobRowKeyOf(job, plan) ?? originKeyOf(job, plan) ?? job.size) : hashOf(limit.whose)
 }
 
 function sharedLimit({ about, from }: Job, { counts }: CallPlan, ctx: LoadCtx): SharedLimitRequest | null {
@@ -47,9 +48,9 @@ function sharedLimit({ about, from }: Job, { counts }: CallPlan, ctx: LoadCtx): 
 }
 
 /** The request's key, outside the keyspace that it has in a cache. */
-function originKeyOf({ about }: Job, ctx: LoadCtx): number | undefined {
+function originKeyOf({ about }: Job, { ownKeyspaces }: Hop): number | undefined {
   if (about?.key === undefined || about.tags === undefined) return about?.key
-  return keyOutside(about.key, cachePlan(ctx).keyspaces)
+  return keyOutside(about.key, ownKeyspaces)
 }
 
 export function hopOf({ jobs }: CallerMemory, one: CallAttempt, ctx: LoadCtx): Hop {
@@ -60,7 +61,7 @@ export function hopOf({ jobs }: CallerMemory, one: CallAttempt, ctx: LoadCtx): H
 export function metadataFor(job: Job, hop: Hop, ctx: LoadCtx, server = 0): RequestMetadata | null {
   const { about } = job
   if (about === null || job.leg === NO_FLOW) return cacheKeyOf(about, hop)
-  const key = jobRowKeyOf(job, hop) ?? originKeyOf(job, ctx)
+  const key = jobRowKeyOf(job, hop) ?? originKeyOf(job, hop)
   const pathId = (hop.pathId ?? 0) + leaseLineage(job, hop, ctx)
   const tags = tagsAfter(about.tags!, { pathId, operation: hop.operation, leg: hop.legs?.[server] })
   const { user, job: id, jobs, $meta } = about
@@ -86,8 +87,7 @@ export function transmit(memory: CallerMemory, one: CallAttempt, ctx: LoadCtx): 
   const nth = one.number + job.try - 1
   const health = call.servers[one.server]!
   health.active++
-  const batch = plan.takesBatches && (job.about as Partial<Ask>).batch
-  health.asked += batch?.length ?? 1
+  health.asked += batchOf(job, plan)?.length ?? 1
   if (nth > 1) health.again++
   const leftUs = !plan.deadline ? 0 : Math.min(one.dueUs, job.dueUs || one.dueUs) - nowUs
   const plain: Ask = { type: 'Ask', n: job.n, c: one.c, try: nth, size: job.size, leftUs }
@@ -95,6 +95,21 @@ export function transmit(memory: CallerMemory, one: CallAttempt, ctx: LoadCtx): 
   const isCount = plan.counts && (job.about?.key !== undefined || job.about?.job !== undefined)
   const about = isCount ? flowTagOf(job) : metadataFor(job, plan, ctx, one.server)
   const request = stamp(withMetadata(plain, about, nowUs), memory.tries.bootUs, jobEpoch(about))
+  const mayHaveExtras = plan.counts || plan.takesBatches || call.driver !== null || call.producers !== null
+  const extras = mayHaveExtras ? extrasOf(memory, one, about, ctx) : null
+  if (extras === null) ctx.send(plan.to[one.server]!, request, ASK_LAYOUT)
+  else ctx.send(plan.to[one.server]!, { ...request, ...extras })
+}
+
+/** The fields that only a shared counter, a queue, a replicated database or Kafka needs. */
+function extrasOf(
+  memory: CallerMemory,
+  one: CallAttempt,
+  about: RequestMetadata | null,
+  ctx: LoadCtx,
+): Partial<Ask> | null {
+  const [call, job, plan] = [memory.calls[one.call]!, memory.jobs.list[one.job]!, hopOf(memory, one, ctx)]
+  const batch = batchOf(job, plan)
   const extra =
     sharedLimit(job, plan, ctx) ??
     (batch && { batch }) ??
@@ -102,10 +117,12 @@ export function transmit(memory: CallerMemory, one: CallAttempt, ctx: LoadCtx): 
       ? { connection: connectionOf(call.driver, one.c) }
       : null)
   const producer = call.producers?.[streamIndexOf(plan, plan.to[one.server])]
-  const header = producer && {
-    produce: assignSequence(producer, memory.tries, one, routingKey(job, plan, ctx)),
-  }
-  ctx.send(plan.to[one.server]!, extra === null && !header ? request : { ...request, ...extra, ...header })
+  if (producer === undefined) return extra
+  return { ...extra, produce: assignSequence(producer, memory.tries, one, routingKey(job, plan, ctx)) }
+}
+
+function batchOf({ about }: Job, { takesBatches }: Hop): Ask['batch'] {
+  return takesBatches && (about as Partial<Ask>).batch
 }
 
 function flowTagOf({ about }: Job): RequestMetadata | null {

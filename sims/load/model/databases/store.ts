@@ -88,11 +88,13 @@ function publishChanges(memory: StoreMemory, isTick: boolean, ctx: LoadCtx): voi
 }
 
 /** Looking up a field by a newly built name hashes the name again, so those of the most popular keys are built once. */
-const KEY_FIELDS = Array.from({ length: 1024 }, (_, key) => `k${key}`)
+const KEY_FIELDS = new Array<string>(16_384).fill('')
 
 /** The name of the disk field that stores a key's version. The prefix keeps field names from being numeric. */
 export function keyField(key: number): string {
-  return (key >= 0 && key < KEY_FIELDS.length && KEY_FIELDS[key]) || `k${key}`
+  if (key < 0 || key >= KEY_FIELDS.length) return `k${key}`
+  KEY_FIELDS[key] ||= `k${key}`
+  return KEY_FIELDS[key]
 }
 
 /**

@@ -25,6 +25,7 @@ import {
 } from '../limits/limits.ts'
 import { isLongestWait, type Resource, withCause } from '../requests/causes.ts'
 import { stamp } from '../requests/epochs.ts'
+import { ANSWER_LAYOUT } from '../requests/layouts.ts'
 import type { Answer, Ask, Check, FailureReason } from '../requests/messages.ts'
 import { answerTo, replyTo, withFlow } from '../requests/requestMetadata.ts'
 import { waitingIn } from '../sampling/crowd.ts'
@@ -453,7 +454,7 @@ function work(memory: ServiceMemory, at: number, plan: BoxPlan, ctx: LoadCtx): v
   const job = memory.jobs.list[at]!
   const { size, about } = job
   // The steps of one request are different work, or a whole fan-out would be slow at once.
-  const seed = about?.tags?.data ? size ^ about.tags.lineage! : size
+  const seed = job.hasAction ? size ^ about!.tags!.lineage! : size
   const waitUs = workUs(seed, plan.box, plan, ctx)
   if (isLongestWait(job, waitUs)) job.wait = { why: 'work', node: ctx.id, atUs: ctx.now(), waitUs }
   ctx.setTimer(timerOf(worker), waitUs)
@@ -478,7 +479,12 @@ export function finishRequest(memory: ServiceMemory, at: number, ctx: LoadCtx): 
   else memory.failed++
   if (from === null) return
   const answer = withFlow(answerTo(job, why, ctx.now()), job.about)
-  if (why === '' && job.about?.tags?.data) Object.assign(answer, concludeAction(memory, job, ctx))
+  const hasData = why === '' && job.hasAction
+  if (hasData) Object.assign(answer, concludeAction(memory, job, ctx))
   const reply = stamp(answer, job.callEpoch)
-  ctx.send(from, job.cause === null ? reply : withCause(reply, job.cause))
+  ctx.send(
+    from,
+    job.cause === null ? reply : withCause(reply, job.cause),
+    hasData ? undefined : ANSWER_LAYOUT,
+  )
 }
