@@ -1,6 +1,8 @@
 // Tracks the longest time without an answer, using the same definition as the kit's outcome. The duration is computed incrementally
 // rather than from the history of requests.
 
+import { firstWhere } from '../../../../src/kit/index.ts'
+
 /** The time between two consecutive successful replies. */
 interface Gap {
   readonly fromUs: number
@@ -71,5 +73,9 @@ function keepLongest(outages: Outages, fromUs: number, untilUs: number): void {
 }
 
 export function dropGapsBefore(outages: Outages, oldestPendingUs: number): void {
-  outages.gaps = outages.gaps.filter(({ untilUs }) => untilUs > oldestPendingUs)
+  const { gaps } = outages
+  gaps.splice(
+    0,
+    firstWhere(gaps.length, (i) => gaps[i]!.untilUs > oldestPendingUs),
+  )
 }

@@ -92,9 +92,11 @@ function findStaleHit(
   const { key, version } = told
   const floor = floorOf(entries, key)
   if (version < floor) return { key, version, later: floor }
+  const maxAgeUs = cachePlan(node).ttlUs * SLOWEST_CLOCK
+  if (world.nowUs <= maxAgeUs) return null
   sources[index] ??= indexesOf(storesBehind(node, world.nodes), world.nodes)
   const replacedUs = findWrittenUs(written, sources[index], key, version + 1)
-  const isOver = replacedUs !== undefined && world.nowUs - replacedUs > cachePlan(node).ttlUs * SLOWEST_CLOCK
+  const isOver = replacedUs !== undefined && world.nowUs - replacedUs > maxAgeUs
   return isOver ? { key, version, later: version + 1 } : null
 }
 

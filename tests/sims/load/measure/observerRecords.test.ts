@@ -13,6 +13,7 @@ import {
 } from '../../../../sims/load/measure/observer/writeTimes.ts'
 import { keyField } from '../../../../sims/load/model/databases/store.ts'
 import type { NodeView } from '../../../../sims/load/system.ts'
+import { run } from '../model/requestFlows/running.ts'
 import { running, S } from '../running.ts'
 
 test('write times match a plain list, through skipped versions and crashes', async () => {
@@ -53,4 +54,16 @@ test('the recent writes rule out a stale read only if the audit does', () => {
   expect(answers).toContain('stale, audited')
   expect(answers).toContain('fresh, ruled out')
   expect(answers).not.toContain('stale, ruled out')
+})
+
+test('the ledger keeps the results of a flow that enqueues, and none of a flow that only reads', () => {
+  const { world, flow } = run(
+    `api: service; db: database; jobs: queue; worker: service
+    flow read from users [rate=50/s] { users -> api -> db.read }
+    flow send from users [rate=20/s] { users -> api -> jobs -> worker }`,
+    2,
+  )
+  const { recent } = (world.truth as Truth).ledger.entries.partitions[0]!
+  expect(Math.min(flow('read').confirmed, flow('send').confirmed)).toBeGreaterThan(20)
+  expect(recent.filter(({ fact }) => fact.kind === 'acknowledged')).toHaveLength(flow('send').confirmed)
 })
