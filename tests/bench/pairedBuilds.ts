@@ -24,7 +24,7 @@ const CPU_REPORTER = `data:text/javascript,${encodeURIComponent(`
   if (isMainThread) process.on('exit', () => writeSync(3, JSON.stringify(process.cpuUsage())))
 `)}`
 
-export interface Timing {
+interface Timing {
   /** The CPU time of all threads. */
   readonly cpuMs: number
   /** The wall-clock time until the command first writes to standard output. */
@@ -33,11 +33,10 @@ export interface Timing {
   readonly output: string
 }
 
-export interface Build {
-  /** The root of the sources. */
-  readonly root: string
-  /** The entry point of the built command line. */
-  readonly entry: string
+/** The roots of the earlier commit and of the working tree. */
+export interface Sources {
+  readonly before: string
+  readonly now: string
 }
 
 interface Pair {
@@ -45,7 +44,7 @@ interface Pair {
   readonly now: Timing
 }
 
-export interface Comparison {
+interface Comparison {
   readonly commit: string
   readonly pairs: readonly Pair[]
 }
@@ -57,29 +56,13 @@ export function compareBuilds(
   commands: readonly string[],
   exitCode: number,
 ): Promise<Comparison[]> {
-  const subjects = commands.map(
-    (command) =>
-      ({ entry }: Build) =>
-        timeNode([entry, ...command.split(' ')], [exitCode]),
-  )
-  return compareSubjects(commit, pairsText, subjects)
-}
-
-/** Builds both versions and lets each subject time them. */
-export async function compareSubjects(
-  commit: string,
-  pairsText: string | undefined,
-  subjects: readonly ((build: Build) => Promise<Timing>)[],
-): Promise<Comparison[]> {
-  const pairCount = Number(pairsText ?? DEFAULT_PAIRS)
-  if (!Number.isInteger(pairCount) || pairCount < 1)
-    throw new Error(`The number of pairs must be a positive integer, not "${pairsText}".`)
-  const folder = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
-  try {
-    const before = build(extract(commit, folder), join(folder, 'before'))
-    const now = build(ROOT, join(folder, 'now'))
+  const pairCount = countPairs(pairsText)
+  return withSources(commit, async (sources, folder) => {
+    const before = build(sources.before, join(folder, 'before'))
+    const now = build(sources.now, join(folder, 'now'))
     const comparisons: Comparison[] = []
-    for (const time of subjects) {
+    for (const command of commands) {
+      const time = (entry: string) => timeNode([entry, ...command.split(' ')], exitCode)
       const pairs: Pair[] = []
       for (let i = 0; i < pairCount; i++)
         pairs.push(
@@ -90,6 +73,24 @@ export async function compareSubjects(
       comparisons.push({ commit, pairs })
     }
     return comparisons
+  })
+}
+
+export function countPairs(text: string | undefined): number {
+  const count = Number(text ?? DEFAULT_PAIRS)
+  if (!Number.isInteger(count) || count < 1)
+    throw new Error(`The number of pairs must be a positive integer, not "${text}".`)
+  return count
+}
+
+/** Extracts the commit into a temporary folder, which `use` may also write to. */
+export async function withSources<Result>(
+  commit: string,
+  use: (sources: Sources, folder: string) => Promise<Result>,
+): Promise<Result> {
+  const folder = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
+  try {
+    return await use({ before: extract(commit, folder), now: ROOT }, folder)
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
@@ -126,8 +127,8 @@ function extract(commit: string, folder: string): string {
   return root
 }
 
-/** Builds the command line. */
-function build(root: string, outDir: string): Build {
+/** Builds the command line, and returns its entry point. */
+function build(root: string, outDir: string): string {
   const config = CONFIG_PATHS.find((path) => existsSync(join(root, path)))
   if (config === undefined) throw new Error('The commit has no Node build of the command line.')
   const vite = join(ROOT, 'node_modules/vite/bin/vite.js')
@@ -135,11 +136,11 @@ function build(root: string, outDir: string): Build {
   execFileSync(process.execPath, args, { cwd: root, stdio: 'inherit' })
   // Node needs the package's "type" field to load the build as ES modules.
   copyFileSync(join(root, 'package.json'), join(outDir, 'package.json'))
-  return { root, entry: join(outDir, 'netsplit.js') }
+  return join(outDir, 'netsplit.js')
 }
 
-/** Times a Node process, which must print something and exit with one of `exitCodes`. */
-export async function timeNode(args: readonly string[], exitCodes: readonly number[]): Promise<Timing> {
+/** Times a Node process, which must print something and exit with `exitCode`. */
+async function timeNode(args: readonly string[], exitCode: number): Promise<Timing> {
   const startMs = performance.now()
   const child = spawn(process.execPath, ['--import', CPU_REPORTER, ...args], {
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
@@ -155,7 +156,7 @@ export async function timeNode(args: readonly string[], exitCodes: readonly numb
     text(child.stdio[3] as Readable),
   ])
   const wallMs = performance.now() - startMs
-  if (!exitCodes.includes(status)) throw new Error(`"${args.join(' ')}" exited with ${status}.\n${errors}`)
+  if (status !== exitCode) throw new Error(`"${args.join(' ')}" exited with ${status}.\n${errors}`)
   if (firstOutputMs === null) throw new Error(`"${args.join(' ')}" printed nothing.`)
   const { user, system } = JSON.parse(usage) as NodeJS.CpuUsage
   return { cpuMs: (user + system) / 1000, firstOutputMs, wallMs, output }

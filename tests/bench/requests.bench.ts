@@ -1,48 +1,51 @@
-// Simulated requests per CPU second on every path that users take, paired with an earlier commit. Each measurement is a
-// fresh process, so it includes compiling. Arguments: the commit, the number of pairs, and a pattern for the names.
+// Simulated requests per CPU second, without sampling, paired with an earlier commit. Both versions run in fresh
+// processes that take turns of one simulated second, because the machine's speed drifts by more than most gains.
+// Arguments: the commit, the number of pairs, and a pattern for the names.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { type ChildProcess, fork } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { users } from '../../sims/load/model/users/users.ts'
-import { sim } from '../../sims/load/sim.ts'
-import { loadRunDocument, specOf } from '../../src/cli/source.ts'
-import { designOf } from '../../src/design/support.ts'
-import { type RunDocument, scenarioOf } from '../../src/document/document.ts'
-import { createWorld } from '../../src/engine/world.ts'
 import { formatThousands } from '../../src/kit/util/result.ts'
 import { S } from '../../src/kit/util/time.ts'
-import { findKnee } from '../../src/lab/explain/knee.ts'
-import { requestGrade } from '../../src/lab/tools/pool/requestGrade.ts'
-import { runner } from '../sims/load/grade/grading.ts'
 import { atLeast, type Figure, median, told } from './measure.ts'
-import { type Build, type Comparison, compareSubjects, type Timing, timeNode } from './pairedBuilds.ts'
+import { countPairs, type Sources, withSources } from './pairedBuilds.ts'
+import type { Progress } from './runInTurns.ts'
 
-const DEFAULT_COMMIT = '22bdbbec9'
-const GOAL = 3
-const RECORD_DESIGN = fileURLToPath(new URL('recordDesign.ts', import.meta.url))
-
-interface Workload {
-  readonly name: string
-  readonly text: string
-  readonly seconds: number
-  /** Set if the design is also graded, and searched for its capacity. */
-  readonly challenge?: string
-}
-
-const cached = (rate: number) => `
-  users: users [rate=${rate}/s]
-  lb: balancer
-  api: service * 3 [workers=${rate / 100}, service-time=10ms]
-  cache: cache [ttl=1h, hit-rate=80%]
-  db: database [workers=${rate / 100}]
-  users -> lb -> api -> cache -> db`
+const DEFAULT_COMMIT = 'c4cc1539f'
+const GOAL = 1.5
+const RUN_IN_TURNS = fileURLToPath(new URL('runInTurns.ts', import.meta.url))
+/** A run is cold for this many simulated seconds, during which most of its code is compiled. */
+const COLD_S = 10
+const TOTAL_S = 40
 
 /** The last two designs are held out: do not profile them. */
-const WORKLOADS: readonly Workload[] = [
-  { name: 'cache, 1,000 req/s', text: cached(1_000), seconds: 30, challenge: 'load/url-shortener' },
-  { name: 'cache, 10,000 req/s', text: cached(10_000), seconds: 10 },
+const WORKLOADS = [
+  {
+    name: 'cache',
+    text: `
+      users: users [rate=2000/s]
+      lb: balancer
+      api: service * 3 [workers=20, service-time=10ms]
+      cache: cache [ttl=1h, hit-rate=80%]
+      db: database [workers=20]
+      users -> lb -> api -> cache -> db`,
+  },
+  {
+    name: 'flows',
+    text: `
+      users: users
+      lb: balancer
+      api: service * 3 [workers=24, service-time=10ms]
+      cache: cache [ttl=1min]
+      db: database [workers=32]
+      jobs: queue
+      worker: service * 2 [workers=8, service-time=5ms]
+      mail: database [workers=8]
+      flow browse from users [rate=1700/s, keys=10000] { users -> lb -> api -> cache.read; api -> db.read }
+      flow post from users [rate=200/s, keys=10000] { users -> lb -> api -> db.write }
+      flow notify from users [rate=100/s] { users -> lb -> api -> jobs -> worker -> mail.write }`,
+  },
   {
     name: 'replicated shards',
     text: `
@@ -52,8 +55,6 @@ const WORKLOADS: readonly Workload[] = [
       db: database [replication=semi-sync, shards=2, read-from=replicas]
       users -> lb -> api
       api -> db [retries=2, timeout=200ms]`,
-    seconds: 30,
-    challenge: 'load/url-shortener',
   },
   {
     name: 'event log',
@@ -64,120 +65,77 @@ const WORKLOADS: readonly Workload[] = [
       worker: service * 3 [workers=8, service-time=5ms]
       db: database [workers=16]
       users -> api -> events -> worker -> db`,
-    seconds: 30,
-    challenge: 'load/job-queue',
   },
 ]
 
-interface Path {
-  readonly name: string
-  /** Does the same work in this process, so that its requests can be counted. */
-  readonly simulate: (document: RunDocument) => unknown
-  readonly time: (build: Build) => Promise<Timing>
-}
+type Side = keyof Sources
+/** A run at the end of its cold phase, and at its end. */
+type Run = readonly [cold: Progress, end: Progress]
+type Pair = Record<Side, Run>
 
-function listPaths({ seconds, challenge }: Workload, file: string): Path[] {
-  const advance = (document: RunDocument) => createWorld(specOf(document)).advanceTo(seconds * S)
-  const run = ({ entry }: Build, until: string) => timeNode([entry, 'run', file, '--until', until], [0])
-  const paths: Path[] = [
-    {
-      name: 'page',
-      simulate: advance,
-      async time({ root }) {
-        const timing = await timeNode([RECORD_DESIGN, root, file, String(seconds * S)], [0])
-        const { cpuMs, fingerprint } = JSON.parse(timing.output)
-        return { ...timing, cpuMs, output: fingerprint }
-      },
-    },
-    {
-      name: 'run, less start-up',
-      simulate: advance,
-      async time(build) {
-        const [startUp, whole] = [await run(build, '1ms'), await run(build, `${seconds}s`)]
-        return {
-          ...whole,
-          cpuMs: whole.cpuMs - startUp.cpuMs,
-          output: whole.output.slice(whole.output.indexOf('load/')),
-        }
-      },
-    },
-  ]
-  if (challenge === undefined) return paths
-  return [
-    ...paths,
-    {
-      name: 'grade',
-      simulate: (document) =>
-        requestGrade([runner], { challenge, design: designOf(scenarioOf([sim], document).scenario)! }),
-      async time({ entry }) {
-        const timing = await timeNode([entry, 'grade', challenge, '--design', file], [0, 1])
-        // Only the verdicts and their figures are compared, because explanations and links change between versions.
-        return { ...timing, output: String(timing.output.match(/^ {2}(pass|FAIL) .*/gm)) }
-      },
-    },
-    {
-      name: 'knee',
-      simulate: (document) => findKnee([sim], document),
-      time: ({ entry }) => timeNode([entry, 'knee', file], [0]),
-    },
-  ]
-}
-
-export async function measure([commit = DEFAULT_COMMIT, pairs, only = '']: readonly string[]): Promise<
+export function measure([commit = DEFAULT_COMMIT, pairsText, only = '']: readonly string[]): Promise<
   Figure[]
 > {
-  const folder = mkdtempSync(join(tmpdir(), 'netsplit-designs-'))
-  try {
-    const cases = WORKLOADS.flatMap((workload, i) => {
-      const file = join(folder, `design${i}.txt`)
-      writeFileSync(file, `design 3${workload.text}\n`)
-      return listPaths(workload, file).map((path) => ({
-        ...path,
-        file,
-        name: `${workload.name}: ${path.name}`,
-      }))
-    }).filter(({ name }) => new RegExp(only).test(name))
-    const comparisons = await compareSubjects(
-      commit,
-      pairs,
-      cases.map(({ time }) => time),
-    )
+  const pairCount = countPairs(pairsText)
+  return withSources(commit, async (sources, folder) => {
     const figures: Figure[] = []
-    for (const [i, { name, file, simulate }] of cases.entries()) {
-      const document = await loadRunDocument(file, {})
-      figures.push(...listFigures(name, await countRequests(() => simulate(document)), comparisons[i]!))
-    }
+    for (const { name, text } of WORKLOADS)
+      for (const path of ['run', 'page']) {
+        if (!new RegExp(only).test(`${name}: ${path}`)) continue
+        const file = join(folder, 'design.txt')
+        writeFileSync(file, `design 4${text}\n`)
+        const pairs: Pair[] = []
+        for (let i = 0; i < pairCount; i++) pairs.push(await runPair(sources, [file, path]))
+        figures.push(...listFigures(`${name}: ${path}`, commit, pairs))
+      }
     return figures
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
-  }
+  })
 }
 
-/** Counts the requests of every load generator that boots during `simulate`. */
-async function countRequests(simulate: () => unknown): Promise<number> {
-  const { boot } = users
-  const memories: ReturnType<typeof boot>[] = []
-  users.boot = (disk, ctx) => {
-    memories.push(boot(disk, ctx))
-    return memories.at(-1)!
-  }
+async function runPair(sources: Sources, args: readonly string[]): Promise<Pair> {
+  const children = [sources.before, sources.now].map((root) => fork(RUN_IN_TURNS, [root, ...args]))
   try {
-    await simulate()
+    await Promise.all(children.map(nextMessage))
+    const turns: Progress[][] = children.map(() => [])
+    for (let second = 1; second <= TOTAL_S; second++)
+      for (const [i, child] of children.entries()) {
+        child.send(second * S)
+        turns[i]!.push((await nextMessage(child)) as Progress)
+      }
+    const [before, now] = turns.map((each): Run => [each[COLD_S - 1]!, each.at(-1)!])
+    return { before: before!, now: now! }
   } finally {
-    users.boot = boot
+    for (const child of children) child.kill()
   }
-  return memories.reduce((sum, { wanted }) => sum + wanted, 0)
 }
 
-function listFigures(name: string, requests: number, { commit, pairs }: Comparison): Figure[] {
-  const ratios = pairs.map(({ before, now }) => before.cpuMs / now.cpuMs)
-  const rateOf = (side: 'before' | 'now') =>
-    formatThousands(Math.round((1000 * requests) / median(pairs.map((pair) => pair[side].cpuMs))))
+function nextMessage(child: ChildProcess): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const onExit = (status: number | null) => reject(new Error(`The run exited with ${status}.`))
+    child.once('exit', onExit).once('message', (message) => {
+      child.off('exit', onExit)
+      resolve(message)
+    })
+  })
+}
+
+const coldRateOf = ([cold]: Run) => (1000 * cold.requests) / cold.cpuMs
+const warmRateOf = ([cold, end]: Run) => (1000 * (end.requests - cold.requests)) / (end.cpuMs - cold.cpuMs)
+
+function listFigures(name: string, commit: string, pairs: readonly Pair[]): Figure[] {
+  const listPhase = (phase: string, rateOf: (run: Run) => number) => {
+    const ratios = pairs.map(({ before, now }) => rateOf(now) / rateOf(before))
+    const rate = (side: Side) => formatThousands(Math.round(median(pairs.map((pair) => rateOf(pair[side])))))
+    return [
+      atLeast(`${name}, ${phase}, to ${commit}`, median(ratios), GOAL),
+      told('… range of the pairs', `${Math.min(...ratios).toFixed(2)}–${Math.max(...ratios).toFixed(2)}`),
+      told(`… requests per CPU second, now and at ${commit}`, `${rate('now')} and ${rate('before')}`),
+    ]
+  }
+  const isSame = pairs.every(({ before, now }) => before[1].fingerprint === now[1].fingerprint)
   return [
-    atLeast(`${name}, to ${commit}`, median(ratios), GOAL),
-    told('… range of the pairs', `${Math.min(...ratios).toFixed(2)}–${Math.max(...ratios).toFixed(2)}`),
-    told('… requests per CPU second now', rateOf('now')),
-    told(`… at ${commit}`, rateOf('before')),
-    told('… output', pairs.every(({ before, now }) => before.output === now.output) ? 'same' : 'DIFFERENT'),
+    ...listPhase('cold', coldRateOf),
+    ...listPhase('warm', warmRateOf),
+    told('… fingerprint', isSame ? 'same' : 'DIFFERENT'),
   ]
 }
