@@ -54,8 +54,8 @@ export interface WorkerMemory extends ServiceMemory, Consuming {
 
 type State = NodeState<Versions, WorkerMemory>
 
-/** The mean on the default network. */
-const LOCAL_ROUND_TRIP_US = 2_000
+/** The mean on the default network and disk. The queue first syncs the previous job's deletion. */
+const LOCAL_ROUND_TRIP_US = 3_500
 
 const base = defineService<WorkerMemory>('worker', { begin, done: finish, rejected, pauseAfter }, () => ({
   sources: [],
