@@ -2,9 +2,12 @@
 // product defaults that gave wrong results are corrected. These tables are frozen: a later change to a default or a
 // product needs a new design version.
 
+import { sum } from 'd3-array'
 import { MS, S } from '../kit/util/time.ts'
 import { type Component, type Design, isServerless, type Options, type OptionValue } from './design.ts'
 import type { Kind } from './kinds.ts'
+import { MAX_RATE, MAX_UNSAMPLED_RATE } from './limits.ts'
+import { listOfferedLoads, offeredRateOf } from './offeredLoad.ts'
 import { optionsOfKind } from './options/catalog.ts'
 import { findProduct } from './products/catalog.ts'
 
@@ -86,6 +89,18 @@ export function withOldCapacity(component: Component): Component {
 
 export function withOldCapacities(design: Design): Design {
   return { ...design, components: design.components.map(withOldCapacity) }
+}
+
+const OLD_MAX_PEOPLE = 10_000
+
+/** Up to version 4, a design that could run simulated every request. It goes on doing so. */
+export function keepUnsampled(design: Design): Design {
+  const loads = listOfferedLoads(design)
+  const couldRun = (users: Component) =>
+    sum(loads, (load) => (load.users === users && load.isOpenLoop ? load.perS : 0)) <=
+      MAX_RATE * users.count && Number(users.options.concurrentUsers ?? 0) <= OLD_MAX_PEOPLE
+  const wouldBeSampled = design.slice === 1 && offeredRateOf(design) > MAX_UNSAMPLED_RATE
+  return wouldBeSampled && design.components.every(couldRun) ? { sample: 1, ...design } : design
 }
 
 function applyTable(component: Component, table: Table): Component {

@@ -10,6 +10,7 @@ export interface OfferedLoad {
   readonly users: Component
   /** Null for the users' own workload, and for their closed-loop requests. */
   readonly flow: Flow | null
+  readonly isOpenLoop: boolean
   /** From all of the component's nodes together. */
   readonly perS: number
 }
@@ -32,9 +33,14 @@ export function listOfferedLoads({ components, flows }: Design): OfferedLoad[] {
       const closed = closedLoopRateOf(Number(concurrentUsers), Number(thinkUs))
       const own = (flows ?? []).filter(({ from }) => from === users.name)
       return [
-        { flow: null, perS: closed + (flows === undefined ? Number(rate) : 0) },
-        ...own.map((flow) => ({ flow, perS: Number(flow.options.rate ?? FLOW_DEFAULTS.rate) })),
-      ].map(({ flow, perS }) => ({ users, flow, perS: perS * users.count }))
+        { flow: null, isOpenLoop: false, perS: closed },
+        { flow: null, isOpenLoop: true, perS: flows === undefined ? Number(rate) : 0 },
+        ...own.map((flow) => ({
+          flow,
+          isOpenLoop: true,
+          perS: Number(flow.options.rate ?? FLOW_DEFAULTS.rate),
+        })),
+      ].map((load) => ({ ...load, users, perS: load.perS * users.count }))
     })
 }
 

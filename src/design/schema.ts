@@ -25,7 +25,7 @@ import {
 import { checkName } from './edit.ts'
 import { KINDS } from './kinds.ts'
 import { MAX_SAMPLE } from './limits.ts'
-import { migrateComponent } from './migrate.ts'
+import { keepUnsampled, migrateComponent } from './migrate.ts'
 import { describeHome, hopOptions, OPERATION_IDS, operationsAt } from './operations.ts'
 import { connectionOptions, optionsOfKind } from './options/catalog.ts'
 import { FLOW_OPTIONS } from './options/flows.ts'
@@ -113,7 +113,8 @@ export function checkDesign(data: unknown): Result<Design> {
   const [error] = findErrors(design)
   if (error !== undefined) return { ok: false, error }
   const components = design.components.map((each) => migrateComponent(each, rest.version))
-  return { ok: true, value: normalize({ ...design, version: DESIGN_VERSION, components }) }
+  const migrated = normalize({ ...design, version: DESIGN_VERSION, components })
+  return { ok: true, value: rest.version < 5 ? keepUnsampled(migrated) : migrated }
 }
 
 /** Only the first error is taken, so each check can rely on those before it. */

@@ -17,6 +17,11 @@ function sample<T>(all: readonly T[], stride: number): readonly T[] {
   return all.filter((_, i) => IS_LONG || i % stride === 0)
 }
 
+/** A design that was refused for its size now runs on a sample, or is past another limit. */
+const wasTooLarge = (digest, nodes) =>
+  digest.startsWith('refused') &&
+  (nodes.ok ? nodes.value[0].plan.sample !== undefined : nodes.error.includes('100,000'))
+
 describe.each([1, 2] as const)('grammar %i', (grammar) => {
   // A design that was refused, or that failed to run, has no link.
   const designs = DESIGNS.designs.map((design) => {
@@ -25,8 +30,10 @@ describe.each([1, 2] as const)('grammar %i', (grammar) => {
   })
 
   test('compiles or refuses each text as released', () => {
-    for (const { text, digest } of sample(designs, 4))
-      expect.soft(digestOf(sim.nodesOf!(text, grammar)), text).toBe(digest)
+    for (const { text, digest } of sample(designs, 4)) {
+      const nodes = sim.nodesOf!(text, grammar)
+      if (!wasTooLarge(digest, nodes)) expect.soft(digestOf(nodes), text).toBe(digest)
+    }
   })
 
   test('replays each released link to the same fingerprint and link', async () => {
@@ -45,6 +52,7 @@ test('each resolved and stored design compiles or is refused as released, apart 
     const resolved = resolve(text)
     if (!resolved.ok) continue
     const stored = check(JSON.parse(JSON.stringify(resolved.value)))
+    if (stored.ok && wasTooLarge(digest, nodesOf(stored.value))) continue
     if (digest!.startsWith('refused')) expect.soft(stored.ok && nodesOf(stored.value).ok, text).toBe(false)
     else expect.soft(digestOf(nodesOf(asReleased(need(stored)))), text).toBe(digest)
   }

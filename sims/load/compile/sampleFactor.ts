@@ -20,9 +20,9 @@ const ORDINARY_CALLS = 4
 const PARTITION_MARGIN = 1.25
 const ROUND_STEPS = [1, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10]
 
-/** Returns 1 if every request is simulated. Slices and grammar 2 run as they were released. */
+/** Returns 1 if every request is simulated. A slice runs as it was released. */
 export function chooseSample(design: Design): number {
-  if (design.slice > 1 || design.version === undefined) return 1
+  if (design.slice > 1) return 1
   if (design.sample !== undefined) return design.sample
   const people = max(design.components, ({ options }) => Number(options.concurrentUsers ?? 0)) ?? 0
   const crowding =

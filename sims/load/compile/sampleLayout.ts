@@ -33,9 +33,8 @@ export function countAllNodes(components: readonly Component[]): number {
 
 /** Returns null if the whole design is simulated. */
 export function chooseLayouts(wired: Wired, sample: number): readonly Layout[] | null {
-  const { components, slice, version } = wired.design
-  if (slice > 1 || version === undefined || (sample === 1 && countAllNodes(components) <= MAX_NODES))
-    return null
+  const { components, slice } = wired.design
+  if (slice > 1 || (sample === 1 && countAllNodes(components) <= MAX_NODES)) return null
   const candidates = UNIT_LIMITS.map((limit) => components.map((each) => layOut(each, limit, sample, wired)))
   const fits = (layouts: readonly Layout[]) =>
     countAllNodes(layouts.map(({ simulated }) => simulated)) <= MAX_NODES

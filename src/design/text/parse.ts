@@ -18,6 +18,7 @@ import {
 } from '../design.ts'
 import type { Kind } from '../kinds.ts'
 import { MAX_SAMPLE } from '../limits.ts'
+import { keepUnsampled } from '../migrate.ts'
 import { FLOW_OPTIONS } from '../options/flows.ts'
 import { checkDesign } from '../schema.ts'
 import { DESIGN_VERSION, READABLE_VERSIONS } from '../version.ts'
@@ -219,7 +220,7 @@ function readDesign(
     if (slice > 1) fail(node, 'A design cannot have both a slice and a sample. Remove one', remove(node))
     return readRatio(node, 'sample', MAX_SAMPLE)
   })
-  return normalize({
+  const design = normalize({
     version: DESIGN_VERSION,
     components,
     connections,
@@ -228,6 +229,7 @@ function readDesign(
     slice,
     ...(sample !== undefined && { sample }),
   })
+  return isOld ? keepUnsampled(design) : design
 }
 
 function readFlowHead(node: TextNode, scope: Scope, earlier: readonly Flow[]): Omit<Flow, 'hops'> {

@@ -13,7 +13,7 @@ import {
 } from '../../../../src/design/index.ts'
 import { completeDesign, impliesElection } from '../../../../src/design/legacy/grammar2/complete.ts'
 import { parseDesign } from '../../../../src/design/legacy/grammar2/parse.ts'
-import { withOldCapacities } from '../../../../src/design/migrate.ts'
+import { keepUnsampled, withOldCapacities } from '../../../../src/design/migrate.ts'
 import { IMPLIED_WORKLOAD, SCALING_OPTIONS, USERS_OPTIONS } from '../../../../src/design/options/servers.ts'
 import { defaultsOf } from '../../../../src/design/options/spec.ts'
 import { CALL_TEMPLATE } from '../../../../src/design/planTemplates.ts'
@@ -41,7 +41,7 @@ export function resolveText(text: string): TextReading<Design> {
 
 /** Stored text keeps the default capacities that it was written for, unlike free text that is imported now. */
 export function resolveStored(legacy: Design): Design {
-  return withOldCapacities(resolveDesign(legacy))
+  return keepUnsampled(withOldCapacities(resolveDesign(legacy)))
 }
 
 /** Takes the result of `completeDesign`. */

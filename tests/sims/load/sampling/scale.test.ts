@@ -3,7 +3,12 @@
 import { describe, expect, test } from 'vitest'
 import { compileDesign } from '../../../../sims/load/compile/compile.ts'
 import { sim } from '../../../../sims/load/sim.ts'
+import { checkDesign } from '../../../../src/design/schema.ts'
+import { designsOf } from '../../../../src/design/support.ts'
+import { parseBoard } from '../../../../src/design/text/parse.ts'
+import { printDesign } from '../../../../src/design/text/print.ts'
 import { measureOutcome } from '../../../../src/kit/outcome/measure.ts'
+import { need } from '../../../design/designs.ts'
 import { designOf, measure, start } from './measure.ts'
 
 const S = 1_000_000
@@ -124,5 +129,21 @@ describe('limits', () => {
   test('up to 5,000 req/s every request is simulated', () => {
     const sampleAt = (rate) => compileDesign(withShards(`rate=${rate}/s`, 4)).sample
     expect([5_000, 5_001, 50_000, 1_000_000].map(sampleAt)).toEqual([1, 3, 25, 500])
+  })
+})
+
+describe('a stored design', () => {
+  const text = (rate) => `users: users [rate=${rate}/s]; api: service; users -> api`
+  const readers = {
+    text: (rate) => need(parseBoard(`design 4\n${text(rate)}`)).design,
+    JSON: (rate) => need(checkDesign({ ...designOf(text(rate)), version: 4 })),
+    'grammar 2': (rate) => need(designsOf(sim).resolve(`users (${rate}/s) -> api`)),
+  }
+
+  test.each(Object.entries(readers))('in %s runs in full if it could, and otherwise sampled', (_, read) => {
+    const samples = [5_000, 20_000, 50_000].map((rate) => compileDesign(read(rate)).sample)
+    expect(samples).toEqual([1, 1, 25])
+    expect(read(5_000).sample).toBeUndefined()
+    expect(need(parseBoard(printDesign(read(20_000)))).design.sample).toBe(1)
   })
 })
