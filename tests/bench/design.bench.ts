@@ -115,7 +115,7 @@ async function timeEdit(page: Page, servers: number): Promise<Timed<number>> {
     const hasResult = () => {
       const own = window.netsplit.lab.getState().frame.flow!.boxes.filter(({ box }) => box === 'catalog')
       const text = document.querySelector('[data-key="component catalog"] .flow-line')!.textContent!
-      return own.length === count && own.some(({ load }) => load) && /^[1-9]\d*% busy/.test(text)
+      return own.length === count && own.some(({ load }) => load) && /\b[1-9]\d*% busy/.test(text)
     }
     const pressed = new Promise<Event>((resolve) =>
       addEventListener('keydown', resolve, { once: true, capture: true }),
