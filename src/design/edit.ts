@@ -13,7 +13,6 @@ import {
   labelOf,
   MAX_CONNECTIONS,
   MAX_SERVERS,
-  MAX_SLICE,
   normalize,
   type Options,
   type OptionValue,
@@ -206,13 +205,6 @@ export function setDistance(design: Design, a: string, b: string, us: number | n
     return refuse('The latency must be between 0 ms and 10 s')
   const others = design.distances.filter((each) => each !== distanceBetween(design.distances, a, b))
   return accept({ ...design, distances: us === null ? others : [...others, { between: [a, b], us }] })
-}
-
-export function setSlice(design: Design, slice: number): DesignEditResult {
-  const isValid = Number.isInteger(slice) && slice >= 1 && slice <= MAX_SLICE
-  return isValid
-    ? accept({ ...design, slice })
-    : refuse(`A slice is between 1:1 and 1:${formatThousands(MAX_SLICE)}`)
 }
 
 /** Mutually exclusive options: setting one clears the other. */

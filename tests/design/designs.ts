@@ -67,7 +67,7 @@ function apply(design: Design, [what = 0, a = 0, b = 0, c = 0]: readonly number[
         pick(regions, c),
         pick([null, 0, 500, 40_000, 2_000_000], a),
       ),
-    () => edit.setSlice(design, pick([1, 1, 1, 10], b)),
+    () => ({ ok: true, value: { ...design, slice: pick([1, 1, 1, 10], b) } }),
     () => edit.setOption(design, name, 'replication', pick(['none', 'async', 'sync', 'raft', 'quorum'], b)),
     () => edit.setOption(design, name, option.key, pick([null, ...valuesOf(option, isLegacy)], c)),
     () => edit.setOption(design, name, option.key, pick(valuesOf(option, isLegacy), c)),

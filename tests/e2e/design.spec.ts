@@ -135,7 +135,7 @@ test('a design is built by touch on a phone', async ({ page }) => {
   expect(await findings(page)).toEqual([])
 })
 
-test('a large estimate runs as a labeled slice, and the capacity limit is found', async ({ page }) => {
+test('a large estimate goes into the design, and the capacity limit is found', async ({ page }) => {
   await open(page, 'users (100/s) -> lb -> api x2')
   await button(page, 'Find the capacity limit').click()
   await expect(
@@ -143,10 +143,29 @@ test('a large estimate runs as a labeled slice, and the capacity limit is found'
   ).toBeVisible({ timeout: 30_000 })
   await press(page, 'Escape')
   await button(page, 'Estimate the load').click()
-  await field(page, 'Daily active users').fill('100,000,000')
+  await field(page, 'Daily active users').fill('200M')
   await button(page, 'Apply this load').click()
-  await button(page, /^Resize the design and run a 1:100 slice/).click()
-  await expect(page.locator('.scale-label')).toContainText('1:100 slice')
+  await expect(page.getByRole('slider', { name: /^Load/ })).toHaveAttribute('aria-valuetext', '46,296 req/s')
+})
+
+test('a million requests per second run as typed, and the slider raises the sample factor', async ({
+  page,
+}) => {
+  await open(page)
+  await component(page, 'api').click()
+  await field(page, 'Servers').fill('800')
+  await press(page, 'Enter')
+  await component(page, 'users').click()
+  await field(page, 'Request rate').fill('1M req/s')
+  await press(page, 'Enter')
+  const [slider, label] = [page.getByRole('slider', { name: /^Load/ }), page.locator('.scale-label')]
+  await expect(slider).toHaveAttribute('aria-valuetext', '1,000,000 req/s')
+  await expect(label).toContainText(/ 500$/)
+  const { board } = await labState(page)
+  await slider.press('End')
+  await expect(label).toContainText(/ 2,000$/)
+  await expect(slider).toHaveAttribute('aria-valuetext', '10,000,000 req/s')
+  expect((await labState(page)).board).toEqual(board)
 })
 
 test('a replicated database loses writes in the sandbox, which labels a slice', { tag: '@nightly' }, async ({
@@ -175,6 +194,9 @@ test('a replicated database loses writes in the sandbox, which labels a slice', 
   await page.getByRole('dialog').getByText('More', { exact: true }).click()
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Diagram (SVG)').click()])
   expect(readFileSync(await download.path(), 'utf8')).toContain(label)
+  await press(page, 'Escape')
+  await button(page, 'Remove the slice').click()
+  await expect(page.locator('.scale-label')).toHaveCount(0)
 })
 
 test('presenting a design keeps the canvas, in one window and in two', async ({ page }) => {
@@ -246,7 +268,7 @@ test('the load passes capacity, more servers recover without a restart, and the 
   await expect(errors).toHaveText('0%')
   const slider = page.getByRole('slider', { name: /^Load/ })
   const { x, y, width, height } = (await slider.boundingBox())!
-  await drag(page, { x: x + width / 2, y: y + height / 2 }, { x: x + 0.82 * width, y: y + height / 2 })
+  await drag(page, { x: x + width / 4, y: y + height / 2 }, { x: x + 0.56 * width, y: y + height / 2 })
   await expect(bottleneck).toHaveAttribute('data-bottleneck', 'api')
   await expect(bottleneck).toContainText('can serve 200')
   await expect(page.locator('.board-card[data-overloaded]')).toHaveText(/^api100% busy\d+ queued/)

@@ -83,6 +83,6 @@ export function nodesOfDesign(design: Design): NodesReading {
 
 function explainSlice(label: string | null): Notice[] {
   const caveat =
-    'Counts are not multiplied. Hit rates, hot keys and the share of capacity lost in a crash differ at full size.'
+    'Counts are not multiplied. Hit rates, hot keys and the share of capacity lost in a crash differ at full size. Remove the slice, and the design runs at its real size.'
   return label === null ? [] : [note(`${label}. ${caveat}`)]
 }

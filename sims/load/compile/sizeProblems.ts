@@ -10,7 +10,6 @@ import {
   formatThousands,
   labelOf,
   renameComponent,
-  setOption,
 } from '../../../src/design/index.ts'
 import { MAX_RATE, MAX_SHARDS, MAX_TOTAL_RATE, MAX_TOTAL_SERVERS } from '../../../src/design/limits.ts'
 import { labelIn } from '../../../src/design/naming.ts'
@@ -28,14 +27,14 @@ import { maxSimulatedPartitionsOf } from './streams.ts'
 export function findSizeProblem(design: Design, simulated: Design, sample: number): Problem | null {
   const real = design.slice > 1 ? simulated : design
   return (
-    findRangeProblem(design, real) ??
+    findRangeProblem(real) ??
     findTotalProblem(real) ??
     findExcess(design, simulated, sample) ??
     findIdCollision(design, simulated)
   )
 }
 
-function findRangeProblem(design: Design, real: Design): Problem | null {
+function findRangeProblem(real: Design): Problem | null {
   for (const component of real.components) {
     const { name, options } = component
     const spec = componentOptions(component).find(
@@ -43,7 +42,7 @@ function findRangeProblem(design: Design, real: Design): Problem | null {
     )
     if (spec === undefined) continue
     const error = `${labelOf(component)} has “${formatOption(spec, options[spec.key]!)}”, and the limit is “${formatOption(spec, spec.max)}”. Lower it`
-    return { error, component: name, fix: fixOf(setOption(design, name, spec.key, spec.max * design.slice)) }
+    return { error, component: name }
   }
   return null
 }

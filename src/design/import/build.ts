@@ -1,5 +1,6 @@
 // Builds the components and connections of an interpreted diagram.
 
+import { assumePeakRate } from '../../kit/metrics/estimate.ts'
 import { note } from '../../kit/topology/grammar.ts'
 import {
   type Component,
@@ -29,7 +30,7 @@ import {
   linksTo,
   type Part,
 } from './graph.ts'
-import { readComponentSettings, readConnectionOptions, readCount } from './labelOptions.ts'
+import { readComponentSettings, readConnectionOptions, readCount, readDailyUsers } from './labelOptions.ts'
 import { chooseProduct, kindOfRole } from './roleProducts.ts'
 import { mention, nameOf } from './wording.ts'
 
@@ -89,6 +90,10 @@ function buildComponent(part: Part, name: string, graph: Graph): Built {
   const { unread, ...settings } = exported
     ? { options: readSettings(exported.settings, optionsOfKind(kind)), unread: [] }
     : readComponentSettings(label, kind)
+  const dailyUsers =
+    kind === 'users' && !exported && !('rate' in settings.options) ? readDailyUsers(label) : 0
+  const daily = dailyUsers > 0 ? assumePeakRate(dailyUsers) : null
+  if (daily !== null) graph.notices.push(note(daily.remark))
   const { component, remarks } = resolveComponent({
     ...settings,
     name,
@@ -100,6 +105,7 @@ function buildComponent(part: Part, name: string, graph: Graph): Built {
     options: {
       ...(isClient && role === 'service' && LIGHTWEIGHT),
       ...part.options,
+      ...(daily && { rate: daily.perS }),
       ...settings.options,
     },
     text: exported ? '' : label,

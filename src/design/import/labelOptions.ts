@@ -5,16 +5,27 @@ import type { Kind } from '../kinds.ts'
 import { connectionOptions, optionsOfKind } from '../options/catalog.ts'
 import { type Match, matchOptions } from '../options/match.ts'
 import { isDesignTextName, matchNamedOption } from '../options/named.ts'
+import { tokenize } from '../options/quantity.ts'
 import { checkValue, type OptionSpec } from '../options/spec.ts'
 import { readConsistencyLevel, readReplicationFactor } from '../products/replicationTerms.ts'
 import { type Description, omit } from '../products/resolve.ts'
 
-const MULTIPLIER = /(?:[\s(]x(?!86|64)|×|\s[*]) ?(\d{1,4})(?![\w.%])|(?:^|\()(\d{1,4}) ?[x×](?:\s|\))/
-const SERVERS = /^(\d{1,4}) (servers|instances|nodes|pods|hosts|containers|vms|replicas)$/i
+/** Digits with separators or a scale, as in "1,500" and "10k". */
+const NUMBER = String.raw`\d{1,3}(?:,\d{3})+|\d+(?:\.\d+)?[kKMB]|\d{1,7}`
+const LARGE_NUMBER = String.raw`(?=\d{3}|[\d.]+[,kKMB])(?:${NUMBER})`
+const MACHINES = 'servers|instances|nodes|pods|hosts|containers|vms|replicas'
+const MULTIPLIER = new RegExp(
+  String.raw`(?:[\s(]x(?!86\b|86_|64\b)|×|\s[*]) ?(${NUMBER})(?![\w.%])|(?:^|\()(${NUMBER}) ?[x×](?:\s|\))`,
+)
+const SERVERS = new RegExp(`^(${NUMBER}) (${MACHINES})$`, 'i')
+const DAILY_USERS = new RegExp(`(${NUMBER})( million| billion)? (?:daily (?:active )?users|DAU)\\b`, 'i')
 /** "Shard 2" is one of several, not two shards. */
 const ORDINAL = /^(?:shard|replica|worker|node|partition|queue|thread|user)[ #-]*\d+$/i
-/** Other numbers in a name can be part of it, as in "Tier 2 workers". */
-const TRAILING_RATE = /(?<=\s)\d[\d,.]*k? ?(?:[rqt]ps|(?:req\w*)?\/s(?:ec)?)$/i
+/** A rate or a large amount at the end of a name. Other numbers can be part of it, as in "Tier 2 workers". */
+const TRAILING_AMOUNT = new RegExp(
+  String.raw`(?<=\s)(?:\d[\d,.]*[km]? ?(?:[rqt]ps|(?:req\w*)?/s(?:ec)?)|${LARGE_NUMBER} (?:${MACHINES}|shards|partitions|keys))$`,
+  'i',
+)
 const MAX_PHRASE_LENGTH = 60
 /** Without a number, most options are also ordinary words, such as "async" or "random". */
 const UNMISTAKABLE =
@@ -30,9 +41,20 @@ function listPhrases(label: string): string[] {
 export function readCount(label: string, kind: Kind): number | undefined {
   const [, after, before] = MULTIPLIER.exec(label) ?? []
   const spelled = listPhrases(label)
-    .map((phrase) => SERVERS.exec(phrase))
+    .map((phrase) => SERVERS.exec(TRAILING_AMOUNT.exec(phrase)?.[0] ?? phrase))
     .find((match) => match && !(kind === 'store' && /replicas/i.test(match[2]!)))
-  return kind === 'users' ? undefined : Number(after ?? before ?? spelled?.[1]) || undefined
+  return kind === 'users' ? undefined : readNumber(after ?? before ?? spelled?.[1] ?? '') || undefined
+}
+
+/** Returns 0 if the label states none. */
+export function readDailyUsers(label: string): number {
+  const [, digits = '', scale = ''] = DAILY_USERS.exec(label) ?? []
+  return readNumber(digits + scale)
+}
+
+function readNumber(text: string): number {
+  const [token] = tokenize(`${text} items`)
+  return typeof token === 'object' ? Math.round(token.value) : 0
 }
 
 /** The valid options that the phrase states. */
@@ -51,14 +73,15 @@ function readPhrases(phrases: readonly string[], specs: readonly OptionSpec[]): 
 }
 
 export interface LabelSettings extends Pick<Description, 'options' | 'replicationFactor' | 'levels'> {
-  /** The phrases in parentheses that look like settings, but set nothing. */
+  /** The phrases in parentheses or at the end of the name that look like settings, but set nothing. */
   readonly unread: readonly string[]
 }
 
 export function readComponentSettings(label: string, kind: Kind): LabelSettings {
   const [name = '', ...rest] = listPhrases(label)
   // A bare "30s" is more often a schedule or a timeout than a service time.
-  const phrases = [...(TRAILING_RATE.exec(name) ?? []), ...rest]
+  const trailing = [...(TRAILING_AMOUNT.exec(name) ?? [])]
+  const phrases = [...trailing, ...rest]
     .filter((phrase) => !ORDINAL.test(phrase))
     .filter((phrase) => !/^\W*[\d.]+ ?(?:s|sec\w*|m|min\w*|h|hours?|d|days?)$/i.test(phrase))
   const specs = optionsOfKind(kind)
@@ -69,6 +92,7 @@ export function readComponentSettings(label: string, kind: Kind): LabelSettings 
   const count = readCount(label, kind)
   const isRead = (phrase: string) =>
     factors.includes(phrase) ||
+    (kind === 'users' && !('rate' in options) && DAILY_USERS.test(phrase)) ||
     levels.some((level) => level.phrase === phrase) ||
     (count !== undefined && readCount(`(${phrase})`, kind) === count) ||
     (others.includes(phrase) && readPhrase(phrase, specs).length > 0)
@@ -77,7 +101,9 @@ export function readComponentSettings(label: string, kind: Kind): LabelSettings 
     options: kind === 'store' ? toDatabaseOptions(options, phrases, count) : options,
     replicationFactor: readReplicationFactor(factors.at(-1) ?? ''),
     levels,
-    unread: parenthesized.filter((phrase) => /(?<![\p{L}\d])\d|=/u.test(phrase) && !isRead(phrase)),
+    unread: [...trailing, ...parenthesized].filter(
+      (phrase) => /(?<![\p{L}\d])\d|=/u.test(phrase) && !isRead(phrase),
+    ),
   }
 }
 

@@ -3,7 +3,15 @@
 import { MS, S } from '../../kit/util/time.ts'
 import { listKinds } from '../kinds.ts'
 import { SERVER_KINDS } from './servers.ts'
-import { choiceOption, FROM_ONE, forKinds, numberOption, type OptionSpec, switchOption } from './spec.ts'
+import {
+  CONCURRENCY_BOUNDS,
+  choiceOption,
+  FROM_ONE,
+  forKinds,
+  numberOption,
+  type OptionSpec,
+  switchOption,
+} from './spec.ts'
 
 const CALLERS = ['users', ...SERVER_KINDS] as const
 /** Kafka's default `auto.commit.interval.ms`. */
@@ -239,7 +247,7 @@ export const CALL_OPTIONS = forKinds(CALLERS, [
     },
   ),
   numberOption('poolSize', 'Connection pool', 'count', 'Open calls per calling server. More are rejected', {
-    ...FROM_ONE,
+    ...CONCURRENCY_BOUNDS,
     default: 0,
     plan: { call: 'pool' },
     isLive: true,

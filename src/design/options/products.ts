@@ -5,7 +5,7 @@ import { MS, S } from '../../kit/util/time.ts'
 import { DEFAULT_FAILOVER_US } from '../database.ts'
 import { MAX_EJECTED } from '../plan.ts'
 import { PRIMARY_MODES } from './data.ts'
-import { FROM_ONE, forKinds, numberOption, switchOption } from './spec.ts'
+import { CONCURRENCY_BOUNDS, FROM_ONE, forKinds, numberOption, switchOption } from './spec.ts'
 
 const PUB_SUB = { needs: [{ pubSub: true }], isShownWithNeeds: true, kinds: ['log'] } as const
 
@@ -28,7 +28,7 @@ export const PRODUCT_OPTIONS = forKinds(
       'count',
       'Serverless: each request gets its own instance, also while it waits for calls. Requests beyond the limit are throttled',
       {
-        ...FROM_ONE,
+        ...CONCURRENCY_BOUNDS,
         default: 0,
         zero: 'none',
         needs: [{ managed: true }],

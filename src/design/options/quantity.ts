@@ -134,7 +134,7 @@ export function withSpelledNumbers(tokens: readonly Token[]): Token[] {
 
 /** Formats a quantity so that `tokenize` parses the text back to exactly `value`. */
 export function formatQuantity(type: NumberType, value: number): string {
-  if (type === 'count') return String(value)
+  if (type === 'count') return abbreviate(value)
   if (type === 'share') return `${decimal(removeRoundingError(value * 100))}%`
   if (type === 'rate') return formatRate(value)
   const units = [
@@ -155,8 +155,14 @@ function formatRate(perS: number): string {
   ] as const
   const isShort = (value: number) => Number(value.toFixed(3)) === value
   const whole = periods.find(([, seconds]) => Math.round(perS * seconds) / seconds === perS)
-  if (isShort(perS) || whole === undefined) return `${decimal(perS)} req/s`
+  if (isShort(perS) || whole === undefined) return `${abbreviate(perS)} req/s`
   return `${Math.round(perS * whole[1])} req/${whole[0]}`
+}
+
+/** A row of six or more zeros is hard to read, so a round number of millions or billions gets a suffix. */
+function abbreviate(value: number): string {
+  const [suffix, scale] = value >= 1e9 ? ['B', 1e9] : ['M', 1e6]
+  return value >= scale && value % (scale / 100) === 0 ? `${value / scale}${suffix}` : decimal(value)
 }
 
 function decimal(value: number): string {

@@ -3,7 +3,7 @@
 import { MS, S } from '../../kit/util/time.ts'
 import { listKinds } from '../kinds.ts'
 import { MAX_KEYS, MAX_TOTAL_RATE, MAX_TOTAL_SERVERS } from '../limits.ts'
-import { choiceOption, FROM_ONE, forKinds, numberOption, switchOption } from './spec.ts'
+import { CONCURRENCY_BOUNDS, choiceOption, forKinds, numberOption, switchOption } from './spec.ts'
 
 export const LARGE_COUNT_BOUNDS = { min: 1, max: MAX_KEYS, isSliced: true } as const
 const MAX_CONCURRENT_USERS = 1_000_000_000
@@ -106,7 +106,7 @@ export const USERS_OPTIONS = forKinds(
 
 export const SERVER_OPTIONS = forKinds(SERVER_KINDS, [
   numberOption('workers', 'Workers', 'count', 'Requests that one server processes at once', {
-    ...FROM_ONE,
+    ...CONCURRENCY_BOUNDS,
     plan: { node: 'workers' },
     isLive: true,
     kinds: KINDS_WITH_WORKERS,
@@ -184,7 +184,7 @@ export const SERVER_OPTIONS = forKinds(SERVER_KINDS, [
     },
   ),
   numberOption('threads', 'Threads', 'count', 'Concurrency limit, including requests blocked on a call', {
-    ...FROM_ONE,
+    ...CONCURRENCY_BOUNDS,
     default: 0,
     plan: { node: 'threads' },
     isLive: true,
@@ -232,7 +232,7 @@ export const LIMIT_OPTIONS = forKinds(SERVER_KINDS, [
     ],
   }),
   numberOption('burst', 'Burst size', 'count', 'Requests admitted at once above the rate', {
-    ...FROM_ONE,
+    ...CONCURRENCY_BOUNDS,
     default: 10,
     plan: { node: 'burst' },
     isLive: true,

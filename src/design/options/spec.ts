@@ -4,6 +4,7 @@ import type { Json } from '../../kit/index.ts'
 import type { ReplicationMode } from '../database.ts'
 import type { Options, OptionValue } from '../design.ts'
 import type { Kind } from '../kinds.ts'
+import { MAX_TOTAL_RATE } from '../limits.ts'
 import type { OptionPlans } from '../plan.ts'
 
 /** A 'time' is a duration in µs, a 'rate' is per second, and a 'share' is a fraction from 0 to 1. */
@@ -102,6 +103,8 @@ type Declared = Omit<OptionSpec, 'kinds'> & Partial<Pick<OptionSpec, 'kinds'>>
 const BOUNDS = { min: 0, max: 1_000_000_000 }
 const BASE = { ...BOUNDS, choices: [], spellings: [], zeroSpellings: [] }
 export const FROM_ONE = { min: 1, max: 10_000 }
+/** For requests in progress at once. One managed node can have those of the largest load for a second. */
+export const CONCURRENCY_BOUNDS = { min: 1, max: MAX_TOTAL_RATE }
 
 const toNoun = (title: string): string => title.replace(/^[A-Z](?![A-Z])/, (letter) => letter.toLowerCase())
 

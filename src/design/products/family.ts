@@ -51,7 +51,7 @@ export interface Product {
   readonly instances?: Instances
 }
 
-/** The provider scales a managed service, so it has as many workers as a node can have. */
+/** The provider scales a managed service, so it has ample workers. A design that needs more can raise them. */
 export const MANAGED = { managed: true, workers: 10_000 }
 
 /** The service that stands for a native subscription to pub/sub. It only passes messages on, so it must not limit them. */

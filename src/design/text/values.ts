@@ -6,6 +6,7 @@ import type { NumberType, OptionSpec } from '../options/spec.ts'
 import { choiceName } from './vocabulary.ts'
 
 const UNITS_US = new Map(Object.entries({ d: 86_400 * S, h: 3_600 * S, min: 60 * S, s: S, ms: MS, us: 1 }))
+const EXPONENTS = new Map(Object.entries({ k: 3, M: 6, B: 9 }))
 const PERIODS_S = new Map(Object.entries({ '/s': 1, '/min': 60, '/h': 3_600, '/day': 86_400 }))
 
 export function printValue(spec: OptionSpec, value: OptionValue): string {
@@ -43,14 +44,17 @@ function toDecimal(value: number, shift: number): string {
 
 /** Returns null if the text is not a number with a unit of this type. Zero needs no unit. */
 export function parseQuantity(type: NumberType, text: string): number | null {
-  const [, digits, scale, unit = ''] = /^(-?(?:\d+(?:_\d{3})*(?:\.\d+)?|\.\d+))([kM]?)(.*)$/s.exec(text) ?? []
+  const [, digits, scale, unit = ''] =
+    /^(-?(?:\d+(?:_\d{3})*(?:\.\d+)?|\.\d+))([kMB]?)(.*)$/s.exec(text) ?? []
   if (digits === undefined || (scale && (type === 'time' || type === 'share'))) return null
-  const exponent = type === 'share' ? -2 : scale === 'M' ? 6 : scale === 'k' ? 3 : 0
+  const exponent = type === 'share' ? -2 : (EXPONENTS.get(scale!) ?? 0)
   const value = Number(`${digits.replaceAll('_', '')}e${exponent}`) || 0
   if (value === 0 && unit === '') return 0
   if (type === 'count') return unit === '' && Number.isInteger(value) ? value : null
   if (type === 'share') return unit === '%' ? value : null
-  const factor = (type === 'rate' ? PERIODS_S : UNITS_US).get(unit.replace(/^[µμ]/, 'u'))
+  const factor = (type === 'rate' ? PERIODS_S : UNITS_US).get(
+    unit.replace(/^[µμ]/, 'u').replace(/^ ?req(?=\/)/, ''),
+  )
   if (factor === undefined) return null
   if (type === 'rate') return value / factor
   const us = Number((value * factor).toPrecision(15))

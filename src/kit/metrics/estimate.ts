@@ -1,5 +1,7 @@
 // Back-of-the-envelope capacity estimation: from daily users to requests per second, storage and bandwidth.
 
+import { formatThousands } from '../util/result.ts'
+
 export interface EstimateInput {
   readonly usersADay: number
   /** Requests per user per day. */
@@ -45,6 +47,22 @@ export function estimateLoad({
     storageBytes: aDay * writes * bytes * DAYS_A_YEAR * years,
     peakBitsPerS: peakPerS * bytes * 8,
   }
+}
+
+/** Stored text is read with these assumptions, so they cannot change. */
+const REQUESTS_PER_DAY = 10
+const PEAK_FACTOR = 2
+
+/** The rate of a design that states only its daily users, and a remark that names the assumptions. */
+export function assumePeakRate(
+  dailyUsers: number,
+  peak = PEAK_FACTOR,
+): { readonly perS: number; readonly remark: string } {
+  const input = { usersADay: dailyUsers, requests: REQUESTS_PER_DAY, peak, bytes: 0, writes: 0, years: 0 }
+  const perS = Math.max(1, Math.round(estimateLoad(input).peakPerS))
+  const assumptions = `${REQUESTS_PER_DAY} requests per user per day and a peak of ${peak}× the average`
+  const remark = `${formatThousands(dailyUsers)} daily users are read as ${formatThousands(perS)} req/s, assuming ${assumptions}.`
+  return { perS, remark }
 }
 
 const SI_PREFIXES = ['', 'K', 'M', 'G', 'T', 'P', 'E'] as const

@@ -1,7 +1,7 @@
 // Converts the various descriptions of a workload (a request rate, daily users, a user count, a read/write mix) into
 // options of the users component.
 
-import { estimateLoad } from '../../../kit/metrics/estimate.ts'
+import { assumePeakRate } from '../../../kit/metrics/estimate.ts'
 import { note, warning } from '../../../kit/topology/grammar.ts'
 import { MAX_NODES } from '../../../kit/topology/topology.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
@@ -11,9 +11,8 @@ import { formatOption } from '../../options/match.ts'
 import { specFor } from './brackets.ts'
 import { type ComponentDraft, takeOptions } from './componentDraft.ts'
 
-/** These defaults match those of the load estimator. */
-const REQUESTS_PER_DAY = 10
-const PEAK_FACTOR = 2
+/** A larger count means daily active users, as is usual in system design interviews. */
+const MAX_HEADCOUNT = { concurrentUsers: 10_000, distinctUsers: 100_000 }
 
 export function resolveUsers(parts: ComponentDraft): void {
   const { name, options, notices } = parts
@@ -26,13 +25,9 @@ export function resolveUsers(parts: ComponentDraft): void {
   const people = takeHeadcount(parts)
   if (intervalUs !== undefined) options.rate ??= ((people ?? 1) * S) / intervalUs
   resolveMix(options)
-  const spec = specFor(
-    'users',
-    'rate' in options || dailyUsers !== undefined ? 'distinctUsers' : 'concurrentUsers',
-  )
-  // If the user count exceeds the maximum for distinct or concurrent users, the users cannot be simulated individually.
-  // Treat the count as daily active users, as is usual in system design interviews.
-  const isDaily = people !== undefined && people > spec.max
+  const key = 'rate' in options || dailyUsers !== undefined ? 'distinctUsers' : 'concurrentUsers'
+  const spec = specFor('users', key)
+  const isDaily = people !== undefined && people > MAX_HEADCOUNT[key]
   resolveRate(parts, dailyUsers ?? (isDaily ? people : undefined), peakFactor)
   if (people === undefined || isDaily) return
   options[spec.key] = people
@@ -70,23 +65,9 @@ function resolveRate(
       note(`The rate of ${name} is read as its peak, ${formatThousands(options.rate)} req/s.`, name),
     )
   } else if (dailyUsers !== undefined) {
-    const peak = peakFactor ?? PEAK_FACTOR
-    const { peakPerS } = estimateLoad({
-      usersADay: dailyUsers,
-      requests: REQUESTS_PER_DAY,
-      peak,
-      bytes: 0,
-      writes: 0,
-      years: 0,
-    })
-    options.rate = Math.max(1, Math.round(peakPerS))
-    const assumptions = `${REQUESTS_PER_DAY} requests per user per day and a peak of ${peak}× the average`
-    notices.push(
-      note(
-        `${formatThousands(dailyUsers)} daily users are read as ${formatThousands(options.rate)} req/s, assuming ${assumptions}.`,
-        name,
-      ),
-    )
+    const { perS, remark } = assumePeakRate(dailyUsers, peakFactor)
+    options.rate = perS
+    notices.push(note(remark, name))
   } else if (peakFactor !== undefined)
     notices.push(warning(`The peak of ${name} is ignored: it needs a request rate to multiply.`, name))
 }

@@ -2,9 +2,10 @@
 // load to the design.
 
 import { useState } from 'react'
-import type { Design } from '../../../design/design.ts'
-import type { DesignModel } from '../../../design/model.ts'
+import { MAX_TOTAL_RATE } from '../../../design/limits.ts'
+import { tokenize } from '../../../design/options/quantity.ts'
 import { type EstimateInput, estimateLoad, formatSiPrefix } from '../../../kit/metrics/estimate.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { announceConversion } from '../../state/conversion.ts'
 import { useWorkspace } from '../../state/workspace.ts'
@@ -25,7 +26,7 @@ const FIELDS: readonly {
 ]
 
 const DEFAULT_INPUTS = {
-  usersADay: '1000000',
+  usersADay: '1M',
   requests: '10',
   writes: '10',
   bytes: '1000',
@@ -38,20 +39,21 @@ export function EstimateDialog() {
   const [typed, setTyped] = useState<Record<keyof EstimateInput, string>>(DEFAULT_INPUTS)
   const estimate = readEstimate(typed)
   const found = estimate === null ? null : estimateLoad(estimate)
-  const [problem, setProblem] = useState<DesignModel['problem']>(null)
+  const [problem, setProblem] = useState<string | null>(null)
   const perS = Math.round(found?.peakPerS ?? 0)
-  const fix = problem?.fix
-  const apply = async (design: Design) => {
-    const refusal = (await lab.describeDesign(design))?.problem ?? null
-    setProblem(refusal)
-    if (refusal !== null) return
+  const applyEstimate = async () => {
+    if (perS > MAX_TOTAL_RATE)
+      return setProblem(
+        `The peak is ${formatThousands(perS)} req/s, and the limit is ${formatThousands(MAX_TOTAL_RATE)} req/s`,
+      )
+    const [{ withRate }, model] = await Promise.all([import('./withRate.ts'), lab.describeDesign()])
+    if (model === null) return
+    const design = withRate(model.design, perS)
+    const refusal = (await lab.describeDesign(design))?.problem
+    if (refusal) return setProblem(refusal.error)
     view.set({ dialog: null })
     announceConversion({ lab, view })
     await lab.setDesign(design, { title: 'Apply the estimated load' })
-  }
-  const applyEstimate = async () => {
-    const [{ withRate }, model] = await Promise.all([import('./withRate.ts'), lab.describeDesign()])
-    if (model !== null) await apply(withRate(model.design, perS))
   }
   return (
     <DialogFrame title="Estimate the load" kind="small">
@@ -67,7 +69,6 @@ export function EstimateDialog() {
               <span>{title}</span>
               <input
                 className="text-input"
-                inputMode="decimal"
                 value={typed[key]}
                 onChange={(event) => {
                   setTyped({ ...typed, [key]: event.target.value })
@@ -91,17 +92,12 @@ export function EstimateDialog() {
               </div>
             ))}
         </div>
-        {found === null && <p role="alert">Every field needs a number.</p>}
+        {found === null && <p role="alert">Every field needs a number, such as 500 or 200M.</p>}
         <p className="muted">
           Applying sets the peak request rate only. Set the share of writes on each flow, or on the users.
         </p>
-        {problem !== null && <p role="alert">{problem.error}.</p>}
+        {problem !== null && <p role="alert">{problem}.</p>}
         <div className="acts">
-          {fix !== undefined && (
-            <button type="button" className="btn framed" onClick={() => apply(fix)}>
-              {fix.slice > 1 ? `Resize the design and run a 1:${fix.slice} slice` : 'Resize the design'}
-            </button>
-          )}
           <button type="submit" className="primary" disabled={perS < 1}>
             Apply this load
           </button>
@@ -113,11 +109,18 @@ export function EstimateDialog() {
 
 function readEstimate(typed: Readonly<Record<keyof EstimateInput, string>>): EstimateInput | null {
   const numbers = FIELDS.map(({ key, factor, max }) => {
-    const text = typed[key].replace(/[\s,_]/g, '')
-    const value = text === '' ? Number.NaN : Number(text)
+    const value = readNumber(typed[key])
     return [key, value >= 0 && value <= max ? value * factor : Number.NaN] as const
   })
   return numbers.some(([, value]) => Number.isNaN(value))
     ? null
     : (Object.fromEntries(numbers) as unknown as EstimateInput)
+}
+
+/** Also reads "200M", "1.5 billion" and "1 000". */
+function readNumber(typed: string): number {
+  const text = typed.replace(/[\s,_]/g, '')
+  if (text !== '' && !Number.isNaN(Number(text))) return Number(text)
+  const [token, ...rest] = tokenize(text.replace(/m$/, 'M'))
+  return typeof token === 'object' && token.type === 'number' && rest.length === 0 ? token.value : Number.NaN
 }

@@ -1,7 +1,7 @@
 // The panel beside the canvas: the selected component or connection, or else the flows and the design as a whole.
 
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
-import { setDistance, setSlice } from '../../../design/edit.ts'
+import { setDistance } from '../../../design/edit.ts'
 import type { DesignModel } from '../../../design/model.ts'
 import { formatQuantity } from '../../../design/options/quantity.ts'
 import { openDialog } from '../../actions/build.ts'
@@ -11,10 +11,10 @@ import { type StageItem, stageItemKey } from '../../base/selectable.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { ComponentPanel } from './ComponentPanel.tsx'
 import { ConnectionPanel } from './ConnectionPanel.tsx'
-import { QuantityField, TextField } from './Fields.tsx'
+import { QuantityField } from './Fields.tsx'
 import { FlowsPanel } from './flows/FlowsPanel.tsx'
 import { useReport } from './import/report.ts'
-import { More, Notices } from './panelParts.tsx'
+import { Notices } from './panelParts.tsx'
 import { useEditor, useEditorPart } from './useEditor.ts'
 
 const ImportReport = lazyView(async () => (await import('./import/ImportReport.tsx')).ImportReport)
@@ -139,20 +139,20 @@ function Overview({ model: { distances, design } }: { readonly model: DesignMode
           }
         />
       ))}
-      <More>
-        <TextField
-          title="Slice"
-          help="Simulates a fraction of a large design."
-          text={`1:${design.slice}`}
-          isDefault={design.slice === 1}
-          onCommit={(typed) =>
-            editor.tryEdit({
-              title: 'Change the slice',
-              apply: (old) => setSlice(old, Number(typed.replace(/^\s*1\s*:|,/g, '') || 1)),
+      {design.slice > 1 && (
+        <button
+          type="button"
+          className="btn framed"
+          onClick={() =>
+            editor.edit({
+              title: 'Remove the slice',
+              apply: (old) => ({ ok: true, value: { ...old, slice: 1 } }),
             })
           }
-        />
-      </More>
+        >
+          Remove the slice
+        </button>
+      )}
     </>
   )
 }

@@ -104,7 +104,7 @@ function listStatements(users: string): Completion[] {
     ['note "${text}"', 'Text on the canvas'],
     ['group "${label}" { ${} }', 'A frame around components'],
     ['distance ${eu} ${us} ${40ms}', 'The one-way latency between two regions'],
-    ['slice 1:${factor}', 'Simulates a fraction of a large design'],
+    ['sample 1:${factor}', 'Simulates one request in so many. Without it, Netsplit chooses'],
   ] as const
   return templates.map(([template, info]) =>
     snippetCompletion(template, { label: template.split(' ')[0]!, info }),
