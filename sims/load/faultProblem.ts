@@ -30,13 +30,13 @@ export function faultProblem(
 }
 
 function spikeProblem(
-  { box, rate, sample, flows = {} }: UsersPlan,
+  { box, rate, sample = 1, flows = {} }: UsersPlan,
   spikes: Json,
   canSample: boolean,
 ): string | null {
   const usage = 'flows must map the index of a flow to its factor, as in {"0":{"factor":10}}'
   if (!isRecord(spikes)) return usage
-  const maxRate = canSample || sample !== undefined ? MAX_SPIKE_RATE : MAX_RATE
+  const maxRate = canSample ? MAX_SPIKE_RATE : MAX_RATE * sample
   for (const [index, spike] of Object.entries(spikes)) {
     if (!isRecord(spike)) return usage
     const flow = Object.entries(flows).find(([key]) => key === index)?.[1]

@@ -107,7 +107,7 @@ test.each([
   expect((await runStored(text)).said).toContain(note)
 })
 
-test.each(['users -> s3 (3 bananas)', 'users (100k/s) -> s3', 'sequenceDiagram\nA->>B: hi'])(
+test.each(['users -> s3 (3 bananas)', 'users (20M/s) -> s3', 'sequenceDiagram\nA->>B: hi'])(
   '%j is still refused',
   async (text) => {
     expect((await netsplit(['run', 'load', '--cluster', text])).status).toBe(2)

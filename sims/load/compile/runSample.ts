@@ -26,8 +26,8 @@ export function sampleOfRun(start: RunStart, interventions: readonly Interventio
   const users = start.topology.filter(({ process }) => process === 'users')
   const [first, ...later] = listMoments(users, interventions)
   const own = first![0]?.sample ?? 1
-  // A stored run whose commands lack the flag simulates every request, as it did when it was saved.
-  if (own === 1 && !later.flat().some(({ canSample }) => canSample)) return 1
+  // Without the flag the factor stays, as stored runs and the failure search need.
+  if (!later.flat().some(({ canSample }) => canSample)) return own
   const factorOf = (plans: readonly UsersPlan[]) => factorFor(plans, start, own)
   const needed = max(later, factorOf) ?? 0
   return needed > Math.max(own, factorOf(first!)) ? roundUpToStep(needed) : own
@@ -41,7 +41,7 @@ function listMoments(users: readonly ScenarioNode[], interventions: readonly Int
     [...ownPlans].map(([id, ownPlan]) => usersPlan({ plan: effectivePlan({ id, ownPlan }, faults) }))
   const moments = [listPlans()]
   for (const { id, atUs, do: command } of sortInterventions(interventions)) {
-    if (command.kind === 'degrade') faults.push({ id, sinceUs: atUs, command })
+    if (command.kind === 'degrade' && command.plan.canSample) faults.push({ id, sinceUs: atUs, command })
     else if (command.kind === 'heal') faults = faults.filter((each) => each.id !== (command.fault ?? each.id))
     else if (!applyPlans(command, ownPlans)) continue
     moments.push(listPlans())

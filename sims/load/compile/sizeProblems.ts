@@ -78,29 +78,44 @@ function countServers(component: Component): number {
 function findExcess(design: Design, simulated: Design, sample: number): Problem | null {
   const excess = describeExcess(simulated, sample)
   if (excess === null) return null
+  const { error } = excess
   const { sample: stated, ...automatic } = design
   const fix = { ...automatic, slice: 1 }
-  if (design.slice > 1) return { error: `In the 1:${design.slice} slice, ${excess}. Remove the slice`, fix }
-  if (stated === undefined) return { error: `In this design, ${excess}. Remove some components` }
-  return { error: `With “sample 1:${stated}”, ${excess}. Remove it, and Netsplit chooses the sample`, fix }
+  if (design.slice > 1)
+    return { ...excess, error: `In the 1:${design.slice} slice, ${error}. Remove the slice`, fix }
+  if (stated !== undefined)
+    return {
+      ...excess,
+      error: `With “sample 1:${stated}”, ${error}. Remove it, and Netsplit chooses the sample`,
+      fix,
+    }
+  return { ...excess, error: `In this design, ${error}. Remove some components` }
 }
 
-function describeExcess(design: Design, sample: number): string | null {
+function describeExcess(design: Design, sample: number): Problem | null {
   const nodes = countAllNodes(design.components)
   if (nodes > MAX_NODES)
-    return `${formatThousands(nodes)} nodes would be simulated, and the limit is ${MAX_NODES}, users included`
+    return {
+      error: `${formatThousands(nodes)} nodes would be simulated, and the limit is ${MAX_NODES}, users included`,
+    }
   for (const component of design.components) {
-    const { name, options } = component
-    const rate = hasFlows(design) ? totalRateOf(design, name) : Number(options.rate ?? 0)
-    const [perS, people] = [rate / sample, Number(options.concurrentUsers ?? 0) / sample]
-    const partitions = maxSimulatedPartitionsOf(component)
-    if (perS > MAX_RATE)
-      return `${formatRate(perS)} from ${labelOf(component)} would be simulated, and the limit is ${formatRate(MAX_RATE)}`
-    if (people > MAX_RATE)
-      return `${formatThousands(Math.round(people))} of ${labelOf(component)} would be simulated, and the limit is ${formatThousands(MAX_RATE)}`
-    if (Number(options.partitions ?? 0) > partitions)
-      return `${formatThousands(Number(options.partitions))} partitions of ${labelOf(component)} would be simulated, and the limit is ${formatThousands(partitions)}`
+    const error = describeComponentExcess(component, design, sample)
+    if (error !== null) return { error, component: component.name }
   }
+  return null
+}
+
+function describeComponentExcess(component: Component, design: Design, sample: number): string | null {
+  const { name, options } = component
+  const rate = hasFlows(design) ? totalRateOf(design, name) : Number(options.rate ?? 0)
+  const [perS, people] = [rate / sample, Number(options.concurrentUsers ?? 0) / sample]
+  const partitions = maxSimulatedPartitionsOf(component)
+  if (perS > MAX_RATE)
+    return `${formatRate(perS)} from ${labelOf(component)} would be simulated, and the limit is ${formatRate(MAX_RATE)}`
+  if (people > MAX_RATE)
+    return `${formatThousands(Math.round(people))} of ${labelOf(component)} would be simulated, and the limit is ${formatThousands(MAX_RATE)}`
+  if (Number(options.partitions ?? 0) > partitions)
+    return `${formatThousands(Number(options.partitions))} partitions of ${labelOf(component)} would be simulated, and the limit is ${formatThousands(partitions)}`
   return null
 }
 

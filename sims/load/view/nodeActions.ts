@@ -50,7 +50,10 @@ function usersActions(id: string, { rate }: UsersPlan): readonly NodeAction[] {
   if (rate === 0) return []
   return [
     degrade(id, 'more', 'Increase traffic tenfold', 'send 10× traffic', { rate: rate * 10, canSample: true }),
-    degrade(id, 'fewer', 'Shed 90% of the traffic', 'shed 90% of traffic', { rate: rate / 10 }),
+    degrade(id, 'fewer', 'Shed 90% of the traffic', 'shed 90% of traffic', {
+      rate: rate / 10,
+      canSample: true,
+    }),
   ]
 }
 

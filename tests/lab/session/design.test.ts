@@ -110,12 +110,11 @@ test('bad input is refused and changes nothing', async () => {
   }
 })
 
-test('an estimate that is too large to run comes with a design that can', async () => {
+test('a large estimate goes straight into the design', async () => {
   const lab = await openShop()
-  const { problem } = (await lab.describeDesign(withRate(design, 100_000)))!
-  const { trouble, board } = await lab.setDesign(problem!.fix!)
-  expect(trouble).toBeNull()
-  expect(board.design!.slice).toBeGreaterThan(1)
+  const { trouble, board, frame } = await lab.setDesign(withRate(design, 100_000))
+  expect([trouble, board.design!.components]).toEqual([null, design.components])
+  expect(frame.flow!.loads![0]!.value).toBeCloseTo(100_000)
 })
 
 test('the account blames a crash that fails only one flow', async () => {

@@ -9,6 +9,7 @@ import { scenarioOf, specOfRun } from '../../../src/document/document.ts'
 import { readRun } from '../../../src/document/links/link.ts'
 import { createWorld } from '../../../src/engine/world.ts'
 import type { Lab } from '../../../src/lab/remote/lab.ts'
+import { listDegradations } from '../../../src/lab/tools/search/moves.ts'
 import { boardOf } from '../../design/text/boards.ts'
 import { openLab } from '../../document/shop.ts'
 import { measure, start } from '../../sims/load/sampling/measure.ts'
@@ -100,6 +101,15 @@ test('a spike and the slider multiply, and nothing caps them', async () => {
   await lab.setLoad(4_000)
   await lab.inject((await findItem(lab, 'users', 'more')).command)
   expect([loadOf(lab).value, await readPlans(lab)]).toEqual([40_000, { sample: 10, simulatedPerS: 4_000 }])
+})
+
+test('a spike that the failure search draws leaves the sample factor alone, and is not capped', async () => {
+  const lab = await run(small())
+  await lab.setLoad(4_000)
+  const { document } = await readRun(await lab.link(), [sim])
+  const world = createWorld(specOfRun(scenarioOf([sim], document), document))
+  await lab.inject(listDegradations(sim, world, world.nodes[0]!)[0]!)
+  expect(await readPlans(lab)).toEqual({ sample: 1, simulatedPerS: 40_000 })
 })
 
 test('a stored run keeps simulating every request', async () => {

@@ -76,10 +76,11 @@ export function realPeopleOf(plan: UsersPlan): number {
   return hasLoadFactor(plan) ? plan.people * (plan.load ?? 1) * weightOf(plan) : plan.people
 }
 
-/** The simulated request rate. Only a stored run reaches the cap: any other gets a coarser sample first. */
+/** The simulated request rate. Only the slider moves of a stored run are capped, as they were when it was saved. */
 export function arrivalRateOf(plan: UsersPlan): number {
   const rate = (plan.rate * weightOf(plan)) / (plan.sample ?? 1)
-  return hasLoadFactor(plan) ? Math.min(MAX_RATE, rate * (plan.load ?? 1)) : rate
+  const loaded = rate * (plan.load ?? 1)
+  return hasLoadFactor(plan) && !plan.canSample ? Math.min(MAX_RATE, loaded) : loaded
 }
 
 /** The number of simulated closed-loop users. */

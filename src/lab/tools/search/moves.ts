@@ -197,10 +197,13 @@ function drawDelay({ dice, hopUs }: MoveContext) {
   return { kind: 'constant', us: drawRoundUs(dice, 2 * hopUs, MAX_DELAY_US) } as const
 }
 
+/** A search adds faults to a world that already runs, so none may change the sample factor that it started with. */
 export function listDegradations(sim: Sim, world: World, node: Node): Command[] {
-  return (sim.nodeActions?.(node, world) ?? [])
-    .map(({ command }) => command)
-    .filter(({ kind }) => kind === 'degrade')
+  return (sim.nodeActions?.(node, world) ?? []).flatMap(({ command }) => {
+    if (command.kind !== 'degrade') return []
+    const { canSample: _, ...plan } = command.plan
+    return { ...command, plan }
+  })
 }
 
 /** Clients can be degraded too. In a design, degrading a client causes a traffic spike. */

@@ -121,7 +121,7 @@ test.each([
   ['users -> api (idempotency keys)', /idempotency keys. Add one/],
   ['users -> api (idempotency keys) -> db', /Turn them on in db/],
   ['users -> limiter -> api; limiter -> cache', /hold its counters/],
-  ['users (100k/s) -> api -> db', /slice/],
+  ['users (100k/s) -> api -> db; slice 1:100', /slice/],
 ])('%s has a problem that its fix solves', (text, error) => {
   const { problem } = describeDesign(draw(text))
   expect(problem!.error).toMatch(error)
@@ -139,11 +139,6 @@ test('a slice divides the rate and keys of each flow', () => {
     { rate: 10, keys: 10 },
     { rate: 2, keys: 10 },
   ])
-})
-
-test('the slice that a fix adds still simulates the default keys and partitions', () => {
-  const { fix } = describeDesign(draw('users (100k/s) -> stream')).problem!
-  expect(nodesOf(fix!).map(({ plan }) => plan!.keys ?? plan!.partitions)).toEqual([100, 12])
 })
 
 test.each([

@@ -199,16 +199,10 @@ test('a slice divides traffic, servers, keys and shared limits, and nothing else
   )
 })
 
-test('what a slice cannot divide is refused with arithmetic, or with another factor', () => {
-  expect(modelOf('users (100k/s) -> api x800 -> db; slice 1:100').problem!.error).toContain(
-    'db needs 100,000 req/s and can serve 800 req/s',
-  )
-  expect(modelOf('users (10k/s) -> api x75; slice 1:10').problem!.fix!.slice).toBe(5)
-  const resized = describeDesign(modelOf('users (100k/s) -> api -> db').problem!.fix!)
-  expect([resized.problem, resized.notices.filter(({ severity }) => severity === 'warning')]).toEqual([
-    null,
-    [],
-  ])
+test('a slice that cannot divide a component is refused, and the fix only removes it', () => {
+  const { design, problem } = modelOf('users (100k/s) -> api x800 -> db; slice 1:100')
+  expect(problem).toMatchObject({ component: 'db', fix: { ...design, slice: 1 } })
+  expect(describeDesign(problem!.fix!).problem).toBeNull()
 })
 
 test('a slice of a stateless tier has the mean latency of the full run within 10%', () => {
