@@ -3,7 +3,7 @@
 
 import { drawsKeys } from '../../../src/design/options/flows.ts'
 import { boxPlan, usersPlan } from '../../../src/design/plan.ts'
-import { listNodes, type Plan, type ScenarioNode } from '../../../src/kit/index.ts'
+import { listNodes, type Plan, percent, type ScenarioNode } from '../../../src/kit/index.ts'
 import type { Degradation, ScriptedIncident } from '../../../src/kit/sandbox/sandbox.ts'
 import { listBackupIncidents } from './backupOrders.ts'
 
@@ -42,7 +42,7 @@ function degrade(ids: readonly string[], name: string, plan: Plan): Degradation[
 }
 
 function listSpikes(users: Group): ScriptedIncident[] {
-  const { rate, flows = {} } = usersPlan(users)
+  const { rate, sample = 1, flows = {} } = usersPlan(users)
   return Object.entries(flows).flatMap(([index, { name, share }]) => {
     if (rate * share === 0) return []
     return {
@@ -87,13 +87,13 @@ function createHotKey(users: readonly Group[]): ScriptedIncident {
 
 /** A rolling deployment that has reached half of the servers that run at the start. */
 function createBadVersion(service: Group): ScriptedIncident {
-  const { box, scaled } = boxPlan(service)
+  const { box, scaled, standsFor = 1 } = boxPlan(service)
   const running = scaled?.first ?? service.ids
   const ids = running.slice(0, Math.max(1, Math.floor(running.length / 2)))
   return {
     id: `badVersion.${box}`,
     title: `Ship a bad version of ${box}`,
-    help: `${listNodes(ids)} will pass health checks and fail requests`,
+    help: `${standsFor > 1 ? `${percent(ids.length / running.length)}% of the servers` : listNodes(ids)} will pass health checks and fail requests`,
     endTitle: `Roll back ${box}`,
     faults: degrade(ids, 'faulty (bad version)', { errors: 1, isBadVersion: true }),
   }

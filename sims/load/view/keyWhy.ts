@@ -2,7 +2,7 @@
 
 import { type CachePlan, cachePlan } from '../../../src/design/plan.ts'
 import { nameKey } from '../../../src/design/rowKeys.ts'
-import { milliseconds, type WhyNotQuestion } from '../../../src/kit/index.ts'
+import { formatThousands, milliseconds, type WhyNotQuestion } from '../../../src/kit/index.ts'
 import type { MissReason } from '../model/caching/entries.ts'
 import type { PictureNode } from '../system.ts'
 
@@ -25,9 +25,9 @@ export function whyMissed(node: PictureNode<'cache'>): readonly WhyNotQuestion[]
 }
 
 const REASONS: Readonly<Record<MissReason, (node: string, key: string, plan: CachePlan) => string>> = {
-  absent: (node, key, { size }) =>
+  absent: (node, key, { size, sample }) =>
     size > 0
-      ? `${node} keeps the ${size} most recently used keys, and key ${key} was not among them`
+      ? `${node} keeps the ${sample ? formatThousands(size) : size} most recently used keys, and key ${key} was not among them`
       : `${node} had not cached key ${key} yet`,
   stale: (_, key, { ttlUs }) =>
     `The entry for key ${key} was older than its TTL of ${milliseconds(ttlUs)} ms`,

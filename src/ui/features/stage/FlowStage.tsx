@@ -58,26 +58,27 @@ function useRunningBoard(isCompared: boolean): Board | undefined {
 function LiveFlow(props: FigureProps) {
   const board = useRunningBoard(props.isCompared === true)
   const [zoomed, setZoomed] = useState<string | null>(null)
-  const figure = useLiveFigure(props)
+  const figure = { ...useLiveFigure(props), caption: CAPTION }
   if (zoomed !== null)
-    return <ZoomedComponent {...props} component={zoomed} onClose={() => setZoomed(null)} />
+    return <ZoomedComponent {...props} component={zoomed} caption={CAPTION} onClose={() => setZoomed(null)} />
   return board ? <BoardFigure {...figure} board={board} onZoom={setZoomed} /> : <FlowFigure {...figure} />
 }
 
 interface ZoomProps extends FigureProps {
   readonly component: string
   readonly onClose: () => void
+  readonly caption?: FlowFigureProps['caption']
 }
 
 /** One component of a board, with its servers, queues or replicas. */
-export function ZoomedComponent({ component, onClose, ...props }: ZoomProps) {
+export function ZoomedComponent({ component, onClose, caption, ...props }: ZoomProps) {
   const figure = useLiveFigure(props)
   const close = useRef<HTMLButtonElement>(null)
   useEffect(() => close.current!.focus(), [])
   const flow = useMemo(() => focusOn(figure.flow, component), [figure.flow, component])
   return (
     <>
-      <FlowFigure {...figure} flow={flow} />
+      <FlowFigure {...figure} flow={flow} caption={caption} />
       <button type="button" className="btn framed stage-zoom-out" ref={close} onClick={onClose}>
         <ZoomOut size={16} aria-hidden /> Whole design
       </button>
@@ -97,7 +98,6 @@ function useLiveFigure({
     ...{ cluster, usPerSecond, isPlaying, selected },
     atUs: Math.max(rowAtUs, useMoment(player)),
     isSampled: needsSampling(flow!.hopUs, usPerSecond),
-    caption: CAPTION,
     maxZoom: MAX_ZOOM,
     ...handlers,
   }

@@ -39,9 +39,10 @@ export function Replicas({ component, children }: Props & { readonly children: R
   // A stopped replica falls behind too, but that would read as the lag of those that still replicate.
   const stopped = replicas.filter(({ node }) => (servers.get(node)?.box.status ?? 'up') !== 'up')
   const lag = replicas.find((replica) => replica.lag !== null)?.lag
+  const stoppedCount = sum(stopped, ({ node }) => weightOf(servers.get(node)!.box))
   const outage =
-    stopped.length > 1
-      ? `${formatCount(sum(stopped, ({ node }) => weightOf(servers.get(node)!.box)))} nodes stopped`
+    stoppedCount > 1
+      ? `${formatCount(stoppedCount)} nodes stopped`
       : stopped.map(({ node }) => `${node} ${servers.get(node)!.box.status}`)[0]
   const load = database.summary ?? listGroupLines(component, views)[0]
   const statement = views.map(({ box }) => box.table?.statement).find(Boolean)
