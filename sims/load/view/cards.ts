@@ -21,6 +21,7 @@ import { PROTOCOLS } from '../model/databases/protocols.ts'
 import { keyField } from '../model/databases/store.ts'
 import { committedOffsetOf } from '../model/logs/coordinator.ts'
 import { partsFor } from '../model/logs/records.ts'
+import { sampleOf } from '../model/sampling/weight.ts'
 import { queuedRequestCount } from '../model/servers/service.ts'
 import { listFlows } from '../model/users/flows.ts'
 import type { PictureNode, PictureView, ServerName } from '../system.ts'
@@ -29,7 +30,7 @@ import { drawKafkaCard } from './brokers.ts'
 import { formatVersion, type ShownEntry, versionOn } from './cacheEntries.ts'
 import { listLatestRows } from './latestRows.ts'
 import { countOpenCalls } from './occupancy.ts'
-import { formatPerServer, formatReal, isSampled } from './realCounts.ts'
+import { formatPerServer, formatReal, isSampled, isTooFew } from './realCounts.ts'
 
 type Card = Pick<DrawnNode, 'headline' | 'parts'>
 
@@ -98,10 +99,8 @@ export function drawWeight(box: BoxPicture): NodePart[] {
 
 /** A count of what the node holds now. */
 function drawLevel(node: PictureNode, title: string, counted: number | null | undefined): NodePart {
-  return counterPart(
-    title,
-    typeof counted === 'number' && isSampled(node) ? formatPerServer(node, counted) : counted,
-  )
+  if (typeof counted !== 'number' || !isSampled(node)) return counterPart(title, counted)
+  return counterPart(title, isTooFew(node, counted) ? null : formatPerServer(node, counted))
 }
 
 /** A running total or a log position. A sampled run omits it, because it may span several sample factors. */
@@ -134,10 +133,10 @@ function drawWork(node: PictureNode<ServerName>): NodePart[] {
 function drawService(node: PictureNode<'service' | 'worker'>): Card {
   const { calls, election } = boxPlan(node)
   const callees = Object.keys(calls).length
-  const open = (node.memory?.calls ?? []).map((call) => ({
-    key: call.box,
-    text: formatReal(node, countOpenCalls(node, call)),
-  }))
+  const open = (node.memory?.calls ?? []).map((call) => {
+    const count = countOpenCalls(node, call)
+    return { key: call.box, text: count === null ? '–' : formatReal(node, count) }
+  })
   return {
     ...(election && { headline: counterPart('term', node.memory?.lease?.term || null) }),
     parts: [
@@ -251,7 +250,7 @@ function drawQueue(node: PictureNode<'queue'>): Card {
       drawLevel(node, 'waiting', memory?.cells.waiting),
       drawLevel(node, 'in flight', memory?.cells.inFlight),
       ...drawTotal(node, 'done', disk.done.length),
-      drawLevel(node, 'dead letters', disk.dead.length),
+      counterPart(sampleOf(node) > 1 ? 'sampled dead letters' : 'dead letters', disk.dead.length),
     ],
   }
 }

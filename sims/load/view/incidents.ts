@@ -42,7 +42,7 @@ function degrade(ids: readonly string[], name: string, plan: Plan): Degradation[
 }
 
 function listSpikes(users: Group): ScriptedIncident[] {
-  const { rate, sample = 1, flows = {} } = usersPlan(users)
+  const { rate, flows = {} } = usersPlan(users)
   return Object.entries(flows).flatMap(([index, { name, share }]) => {
     if (rate * share === 0) return []
     return {

@@ -2,7 +2,7 @@
 // what a request would find now.
 
 import { type BoxPlan, boxPlan } from '../../../src/design/plan.ts'
-import { MS } from '../../../src/kit/index.ts'
+import { formatEstimate, MS } from '../../../src/kit/index.ts'
 import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
 import { admit, freshLimiter, type Limiter, type LimitRule, windowOf } from '../model/limits/limiter.ts'
 import { isCountedElsewhere } from '../model/limits/limits.ts'
@@ -30,14 +30,30 @@ export function describeLimiter(node: PictureNode<ServerName>, view: PictureView
   const scaled = scaleLimit(real, perServer(node, 1))
   const admissible = countAdmissible(state?.kind === limiter ? state : freshLimiter(), scaled, nowUs)
   const left = Math.round((admissible * capacityOf(real)) / capacityOf(scaled))
+  const format = (count: number) => (isSampled(node) && count >= 1000 ? formatEstimate(count) : count)
   if (limiter === 'bucket' || limiter === 'gcra')
-    return { level: left, of: burst, says: `${left}/${burst} tokens`, note: `refills at ${limit}/s` }
+    return {
+      level: left,
+      of: burst,
+      says: `${format(left)}/${format(burst)} tokens`,
+      note: `refills at ${format(limit)}/s`,
+    }
   if (limiter === 'leaky')
-    return { level: burst + 1 - left, of: burst + 1, says: `room for ${left}`, note: `drains at ${limit}/s` }
+    return {
+      level: burst + 1 - left,
+      of: burst + 1,
+      says: `room for ${format(left)}`,
+      note: `drains at ${format(limit)}/s`,
+    }
   const { quota, windowUs } = windowOf(limit)
   const note =
     limiter === 'fixed' ? `resets in ${Math.ceil((windowUs - (nowUs % windowUs)) / MS)} ms` : 'sliding'
-  return { level: quota - left, of: quota, says: `${quota - left}/${quota} in this window`, note }
+  return {
+    level: quota - left,
+    of: quota,
+    says: `${format(quota - left)}/${format(quota)} in this window`,
+    note,
+  }
 }
 
 /** The requests that an idle limiter admits at once. */

@@ -13,7 +13,7 @@ import { activeJobCount, type Job } from '../model/servers/jobs.ts'
 import { busyThreadCount, queuedRequestCount, type Waiting } from '../model/servers/service.ts'
 import { timerOf } from '../model/servers/work.ts'
 import type { NodeView, PictureNode, ServerName, WorldView } from '../system.ts'
-import { perServer } from './realCounts.ts'
+import { isTooFew, perServer } from './realCounts.ts'
 
 export type Callers = ReadonlyMap<string, CallerMemory | null>
 
@@ -91,9 +91,10 @@ export function sampleLine(
   }
 }
 
-/** The calls that one real server has open. */
-export function countOpenCalls(node: NodeView, call: Call): number {
-  return call.crowd === undefined ? Math.round(perServer(node, call.active)) : activeCallsOf(call)
+/** The calls that one real server has open, or null if the sample has too few to tell. */
+export function countOpenCalls(node: NodeView, call: Call): number | null {
+  if (call.crowd !== undefined) return activeCallsOf(call)
+  return isTooFew(node, call.active) ? null : Math.round(perServer(node, call.active))
 }
 
 /** The node must be up. */

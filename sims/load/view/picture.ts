@@ -292,7 +292,7 @@ function boxOf(
   const isStandby = memory.lease?.term === 0
   // A cache's status line has no room for both its request rate and a backlog of open calls.
   const isPiledUp =
-    node.process === 'cache' && memory.calls.some((call) => countOpenCalls(node, call) >= BACKLOG)
+    node.process === 'cache' && memory.calls.some((call) => (countOpenCalls(node, call) ?? 0) >= BACKLOG)
   const hitRate = node.process === 'cache' ? measureHitRate(node, at, lately) : null
   const lines = [
     ...(hitRate === null ? [] : [describeShare(hitRate, 'hits')]),
@@ -381,7 +381,7 @@ function withLeaseRole(usage: StatusLine, { lease }: ServiceMemory): StatusLine 
 function describeOpenCalls(node: PictureNode<ServerName>): readonly StatusLine[] {
   return node.memory!.calls.flatMap((call): StatusLine | [] => {
     const open = call.detached === null ? countOpenCalls(node, call) : 0
-    return open > 0 ? { text: `${formatReal(node, open)} awaiting ${call.box}`, kind: 'calls' } : []
+    return open ? { text: `${formatReal(node, open)} awaiting ${call.box}`, kind: 'calls' } : []
   })
 }
 

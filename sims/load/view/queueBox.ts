@@ -4,9 +4,10 @@
 import { queuePlan } from '../../../src/design/plan.ts'
 import { nodesRunning } from '../../../src/kit/index.ts'
 import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
+import { sampleOf } from '../model/sampling/weight.ts'
 import type { NodeView, PictureNode } from '../system.ts'
 import { sampleLine } from './occupancy.ts'
-import { formatPerServer, perServer } from './realCounts.ts'
+import { formatPerServer, isTooFew, perServer } from './realCounts.ts'
 
 /** A job that was delivered more recently, or its acknowledgment, may still be in transit. */
 const MAX_TRANSIT_US = 500_000
@@ -36,14 +37,19 @@ export function queueBox(
   const ready = cells.list.filter((cell) => cell?.dueUs === 0)
   const next = ready.slice(0, maxCells)
   const toReal = (count: number) => Math.round(perServer(queue, count))
+  const inFlight = cells.inFlight - redeliveries
+  const describe = (count: number, what: string) => `${formatPerServer(queue, count)} ${what}`
   const counts = [
-    [cells.waiting, 'waiting'],
-    [redeliveries, 'to redeliver'],
-    [cells.inFlight - redeliveries, 'in flight'],
-    [dead.length, toReal(dead.length) === 1 ? 'dead letter' : 'dead letters'],
+    [cells.waiting, describe(cells.waiting, 'waiting')],
+    [redeliveries, describe(redeliveries, 'to redeliver')],
+    [isTooFew(queue, inFlight) ? 0 : inFlight, describe(inFlight, 'in flight')],
+    [
+      dead.length,
+      `${dead.length} ${sampleOf(queue) > 1 ? 'sampled ' : ''}dead letter${dead.length === 1 ? '' : 's'}`,
+    ],
   ] as const
   return {
-    ...(redeliveries > cells.waiting && { warning: `${formatPerServer(queue, redeliveries)} to redeliver` }),
+    ...(redeliveries > cells.waiting && { warning: describe(redeliveries, 'to redeliver') }),
     waiting: { count: toReal(cells.waiting), of: null, tries: next.map((cell) => cell!.receives + 1) },
     queued: sampleLine(
       [
@@ -55,9 +61,6 @@ export function queueBox(
     ),
     lines: counts
       .filter(([count], i) => count > 0 || (i === 0 && redeliveries === 0))
-      .map(([count, what], i) => ({
-        text: `${formatPerServer(queue, count)} ${what}`,
-        ...(i > 0 && { kind: 'detail' }),
-      })),
+      .map(([, text], i) => ({ text, ...(i > 0 && { kind: 'detail' }) })),
   }
 }

@@ -6,7 +6,7 @@ import { listSubscriptions } from '../measure/backlog/stalls.ts'
 import { countServers } from '../measure/sampling.ts'
 import type { Cell } from '../model/queues/cells.ts'
 import type { PictureNode, PictureView } from '../system.ts'
-import { formatPerServer, perServer, pluralizeReal } from './realCounts.ts'
+import { formatPerServer, isTooFew, perServer, pluralizeReal } from './realCounts.ts'
 
 export function whyQueued(
   { nowUs, nodes }: PictureView,
@@ -27,6 +27,9 @@ function whyWaiting(queue: PictureNode<'queue'>, cell: Cell, nodes: PictureView[
   const ids = takers.map(({ id }) => id)
   const running = ids.filter((id) => nodes.some((node) => node.id === id && node.up && !node.paused))
   const up = countServers(nodes, running)
+  const inFlight = isTooFew(queue, cells.inFlight)
+    ? ''
+    : `${pluralizeReal(queue, perServer(queue, cells.inFlight), 'job')} in flight, `
   const say =
     up === 0
       ? 'No consumer is running'
@@ -41,7 +44,7 @@ function whyWaiting(queue: PictureNode<'queue'>, cell: Cell, nodes: PictureView[
         { holds: up > 0, text: `${up} of ${countServers(nodes, ids)} workers are running` },
         {
           holds: false,
-          text: `${pluralizeReal(queue, perServer(queue, cells.inFlight), 'job')} in flight, ${formatPerServer(queue, cells.waiting)} queued`,
+          text: `${inFlight}${formatPerServer(queue, cells.waiting)} queued`,
         },
       ],
       rule: null,

@@ -7,6 +7,9 @@ import { isServer } from '../model/roles.ts'
 import { crowdWeightOf, sampleOf } from '../model/sampling/weight.ts'
 import type { NodeView } from '../system.ts'
 
+/** A count at one instant jumps by a whole sample factor, so a smaller one says little. */
+const MIN_COUNTED = 5
+
 export function isSampled(node: NodeView): boolean {
   return boxPlan(node).sample !== undefined
 }
@@ -14,6 +17,10 @@ export function isSampled(node: NodeView): boolean {
 /** What one of the real servers behind the node would have counted. */
 export function perServer(node: NodeView, counted: number): number {
   return counted * crowdWeightOf(node, isServer(node) ? node.memory : null)
+}
+
+export function isTooFew(node: NodeView, counted: number): boolean {
+  return counted < MIN_COUNTED && perServer(node, 1) > 1
 }
 
 /** Formats a number that is already real. */

@@ -20,7 +20,7 @@ export function explainShortage({ source, group, workers }: Subscription, lag: G
     source.process === 'queue' &&
     (source.memory?.cells.waiting ?? 0) > 0 &&
     running.length > 0 &&
-    running.every(({ memory }) => activeJobCount(memory!.jobs) === 0)
+    running.every(({ memory }) => activeJobCount(memory!.jobs) + memory!.workers.busy === 0)
   if (isUnpolled)
     return `${group} is idle, but ${source.id} has no open poll from it. A lost poll is repeated after ${formatSeconds(POLL_US)}`
   if (source.plan?.pubSub && !running.some(isBusy))
