@@ -1,7 +1,7 @@
 // What a run contributes to a board: the figures of each card, the state of each arrow, and the bottleneck.
 
 import { greatest, group } from 'd3-array'
-import type { BoxPicture, FlowPicture } from '../../../kit/pictures/flowPicture.ts'
+import { type BoxPicture, describeWeight, type FlowPicture } from '../../../kit/pictures/flowPicture.ts'
 import type { ClusterPicture } from '../../../kit/pictures/picture.ts'
 import type { StageItem } from '../../base/selectable.ts'
 import { describeLoad, findAlarm } from '../flow/labels.ts'
@@ -108,11 +108,16 @@ export function findBottleneck({ cards }: LiveBoard): Bottleneck | null {
     return whole.perS > whole.capacityPerS
       ? { component, server: null, ...whole }
       : overloaded.map(
-          (box): Bottleneck => ({ component, server: box.node, ...measureDemand([{ ...box, running: 1 }]) }),
+          (box): Bottleneck => ({ component, server: nameServers(box), ...measureDemand([box]) }),
         )
   })
   const exceeded = candidates.filter(({ perS, capacityPerS }) => capacityPerS > 0 && perS > capacityPerS)
   return greatest(exceeded, ({ perS, capacityPerS }) => perS / capacityPerS) ?? null
+}
+
+function nameServers(box: BoxPicture): string {
+  const weight = describeWeight(box)
+  return weight === null ? box.node : `${box.node} (${weight})`
 }
 
 function measureDemand(servers: readonly BoxPicture[]): Omit<Bottleneck, 'component' | 'server'> {
