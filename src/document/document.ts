@@ -270,7 +270,8 @@ export function readDocument(value: unknown, sims: readonly Sim[]): DocumentRead
     ...goodTopology(stock, { line, grammar, design, startDesign }, problems),
     ...(code && { code }),
   }
-  const isSubstitute = problems.length > 0 && own.design === undefined
+  const isSubstitute =
+    problems.length > 0 && (own.design === undefined || own.design === stock.scenario.revision?.current)
   const wellFormed = output.added.map(parseIntervention).flatMap((each) => (each.success ? each.output : []))
   const place = placeOf(stock, { ...own, added: wellFormed })
   const added = goodInterventions(place, output.added, problems)

@@ -39,8 +39,8 @@ test.each([
 })
 
 test.each([
-  ['sqs -> worker', 'note: SQS'],
-  ['lb (health check every 1s) -> api x4', 'warning: '],
+  ['sqs -> worker (4 workers, 20ms)', 'note: SQS'],
+  ['lb (health check every 1s) -> api x4 (4 workers, 20ms)', 'warning: '],
 ])('the correction of %s is announced, and keeps the fingerprint of a healthy run', async (text, notice) => {
   const corrected = await run(`users -> ${text}`, '1s')
   expect(corrected.said).toContain(notice)

@@ -1,19 +1,17 @@
 // Writes a stored design in one short line of free text, for assertions.
 
-import type { Design } from '../../src/design/design.ts'
+import type { Design, Options } from '../../src/design/design.ts'
+import { withOldCapacity } from '../../src/design/migrate.ts'
 import type { LabState } from '../../src/lab/session/state.ts'
 import { serializeDesign } from './printGrammar2.ts'
 
-/** Omits the empty workload that a conversion from free text writes out. */
+/** Omits the empty workload and the old default capacities that a conversion from stored free text writes out. */
 export function summarize(design: Design): string {
-  const components = design.components.map((component) => ({
-    ...component,
-    options: Object.fromEntries(
-      Object.entries(component.options).filter(
-        ([key, value]) => value !== 0 || !['keys', 'writes'].includes(key),
-      ),
-    ),
-  }))
+  const components = design.components.map((component) => {
+    const implied: Options = { keys: 0, writes: 0, ...withOldCapacity({ ...component, options: {} }).options }
+    const stated = Object.entries(component.options).filter(([key, value]) => value !== implied[key])
+    return { ...component, options: Object.fromEntries(stated) }
+  })
   return serializeDesign({ ...design, components: sortByCalls({ ...design, components }) })
 }
 

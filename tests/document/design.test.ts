@@ -22,7 +22,7 @@ const legacy = withTopology(stock, { line: 'users -> api', grammar: 2 })
 test.each([
   ['a design and its canvas', 10, 9, shop],
   ['a design alone', 10, 9, withCanvas(shop)],
-  ['a canvas on the stock design', 7, 6, withCanvas(stock, canvas)],
+  ['a canvas on the stock design', 7, 6, withCanvas(stockOf('load/sandbox'), canvas)],
   ['a canvas on free text', 7, 6, withCanvas(legacy, canvas)],
   ['a design in a challenge', 10, 9, withTopology(stockOf('load/url-shortener'), { design })],
 ])('%s survives a version %i link and a version %i file', async (_, linkVersion, fileVersion, document) => {

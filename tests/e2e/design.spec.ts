@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import type { Locator, Page } from '@playwright/test'
-import { ownLink, stockLink } from '../../src/document/links/stockLink.ts'
+import { ownLink } from '../../src/document/links/stockLink.ts'
 import { findings } from './axe.ts'
 import {
   button,
@@ -260,7 +260,8 @@ test('the load passes capacity, more servers recover without a restart, and the 
   page,
   browser,
 }) => {
-  await openLab(page, stockLink('load/own'))
+  // A stored run has the small servers of the former starting design, which are cheap to overload.
+  await openLab(page, '#/load/own?seed=1&dice=2&grammar=2')
   const [bottleneck, errors] = [
     page.locator('[data-bottleneck]'),
     page.getByRole('figure', { name: /^Errors/ }).locator('b'),

@@ -10,7 +10,7 @@ import { expect, labState, openLab, test } from './page.ts'
 
 const LINK = ownLink('load', 'users (20 req/s) -> api -> db')
 const TEXT =
-  'design 3\nusers: users [rate=20/s]\napi:   service # stateless\norders: postgres\nusers -> api -> orders\n'
+  'design 5\nusers: users [rate=20/s]\napi:   service # stateless\norders: postgres\nusers -> api -> orders\n'
 
 const source = (page: Page) => field(page, 'The design as text')
 const status = (page: Page) => page.locator('#design-text-status')

@@ -14,8 +14,9 @@ import { markSampled } from './sampleNodes.ts'
 import { wireDesign } from './wiring.ts'
 
 type Nodes = readonly ScenarioNode[]
+type Parser = (statements: string) => Design
 
-interface ScenarioFields extends Omit<Scenario, 'topology'> {
+export interface ScenarioFields extends Omit<Scenario, 'topology'> {
   /** Sets what a design has no option for. */
   readonly adjustNodes?: (nodes: Nodes) => Nodes
 }
@@ -60,8 +61,12 @@ export function nodesFromText(statements: string): Nodes {
 }
 
 /** Completes a scenario that runs this design. It is built on first use, because building them all delays every start. */
-export function withDesign(statements: string, { adjustNodes, ...fields }: ScenarioFields): Scenario {
-  const design = once(() => parseBuiltIn(statements))
+export function withDesign(
+  statements: string,
+  { adjustNodes, ...fields }: ScenarioFields,
+  parse: Parser = parseBuiltIn,
+): Scenario {
+  const design = once(() => parse(statements))
   const line = once(() => printDesign(design()))
   const nodes = once(() => adjustNodes?.(buildUnchecked(design())) ?? buildUnchecked(design()))
   return {
@@ -80,8 +85,12 @@ export function withDesign(statements: string, { adjustNodes, ...fields }: Scena
 }
 
 /** Both designs are parsed on first use. */
-export function revisionOf(formerStatements: string, statements: string): NonNullable<Scenario['revision']> {
-  const [former, current] = [once(() => parseBuiltIn(formerStatements)), once(() => parseBuiltIn(statements))]
+export function revisionOf(
+  formerStatements: string,
+  statements: string,
+  parse: Parser = parseBuiltIn,
+): NonNullable<Scenario['revision']> {
+  const [former, current] = [once(() => parseBuiltIn(formerStatements)), once(() => parse(statements))]
   return {
     get former() {
       return former()
@@ -90,6 +99,12 @@ export function revisionOf(formerStatements: string, statements: string): NonNul
       return current()
     },
   }
+}
+
+/** Completes a scenario that users start their own design from, so it has the default capacities of new components. */
+export function withExample(formerStatements: string, statements: string, fields: ScenarioFields): Scenario {
+  const revision = revisionOf(formerStatements, statements, parseStatements)
+  return withDesign(statements, { ...fields, revision }, parseStatements)
 }
 
 /** Requests fail while a cache is down, instead of going to its origin. */

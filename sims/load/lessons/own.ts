@@ -1,16 +1,24 @@
 // The starting point for the user's own design. It opens with the smallest system that is still instructive.
 
 import { S } from '../../../src/kit/util/time.ts'
-import { withDesign } from '../compile/builtIn.ts'
+import { type ScenarioFields, withExample } from '../compile/builtIn.ts'
 import type { Scenario } from '../system.ts'
 
 const DESIGN = `
+  users: users [rate=500/s, keys=none]
+  api: service
+  db: database
+  users -> api -> db`
+
+/** Stored runs without a design of their own still run this one. */
+const FORMER_DESIGN = `
   users: users [rate=100/s, keys=none]
   api: service
   db: database
   users -> api -> db`
 
-export const own: Scenario = withDesign(DESIGN, {
+/** What the scenarios without a story share. */
+export const OWN_FIELDS: ScenarioFields = {
   id: 'load/own',
   sim: 'load',
   isOwn: true,
@@ -31,4 +39,6 @@ export const own: Scenario = withDesign(DESIGN, {
       say: 'Watch the error rate and latency as you change the design, add load, or inject a fault.',
     },
   ],
-})
+}
+
+export const own: Scenario = withExample(FORMER_DESIGN, DESIGN, OWN_FIELDS)

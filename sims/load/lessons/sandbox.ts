@@ -2,7 +2,7 @@
 
 import { withDesign } from '../compile/builtIn.ts'
 import type { Scenario } from '../system.ts'
-import { own } from './own.ts'
+import { OWN_FIELDS } from './own.ts'
 
 const DESIGN = `
   users: users [rate=300/s, writes=10%, keys=100]
@@ -13,7 +13,7 @@ const DESIGN = `
   users -> lb -> api -> cache -> db`
 
 export const sandbox: Scenario = withDesign(DESIGN, {
-  ...own,
+  ...OWN_FIELDS,
   id: 'load/sandbox',
   durationUs: 8_000_000,
 })

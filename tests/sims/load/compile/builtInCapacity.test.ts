@@ -10,12 +10,15 @@ import { sim } from '../../../../sims/load/sim.ts'
 import type { Design } from '../../../../src/design/design.ts'
 import { designOf } from '../../../../src/design/support.ts'
 import { parseBoard } from '../../../../src/design/text/parse.ts'
+import { DESIGN_SCENARIO, SHOP_SCENARIO } from '../../../../src/document/links/stockLink.ts'
 import { registryWith } from '../../../../src/document/registry.ts'
 import { createRandomSource } from '../../../../src/kit/chaos/random.ts'
 import { buildDraw } from '../../../../src/lab/tools/questions/runs.ts'
 import { need } from '../../../design/designs.ts'
 
 const CAPACITY = ['workers', 'serviceUs', 'rateLimit']
+/** Users start their own designs from these, so they have the defaults. */
+const EXAMPLES = [DESIGN_SCENARIO, SHOP_SCENARIO]
 const UNLIMITED = [undefined, 0]
 
 const parse = (text: string): Design => need(parseBoard(text)).design
@@ -33,7 +36,7 @@ function listDefaultLimits(design: Design): string[] {
 }
 
 test('lessons and prompts state their capacities', () => {
-  const scenarios = [...sim.scenarios, ...moreScenarios]
+  const scenarios = [...sim.scenarios, ...moreScenarios].filter(({ id }) => !EXAMPLES.includes(id))
   for (const scenario of scenarios) expect(listDefaultLimits(designOf(scenario)!), scenario.id).toEqual([])
 })
 

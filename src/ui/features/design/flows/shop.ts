@@ -1,9 +1,9 @@
-// An example design: a shop whose browse and checkout flows share a gateway.
+// An example design: a shop whose browse and checkout flows share a gateway. The catalog is the bottleneck, at three
+// times its load.
 
 import type { Board } from '../../../../design/canvas.ts'
 import { type Component, type Hop, normalize, type Options } from '../../../../design/design.ts'
 import type { Kind } from '../../../../design/kinds.ts'
-import { withOldCapacity } from '../../../../design/migrate.ts'
 import { findProduct, productOptions } from '../../../../design/products/catalog.ts'
 import { DESIGN_VERSION } from '../../../../design/version.ts'
 
@@ -44,7 +44,7 @@ export const SHOP: Board = {
       product('Payments', 'provider', { serviceUs: 60_000 }),
       product('SQS', 'sqs'),
       component('Mailer', 'service'),
-    ].map(withOldCapacity),
+    ],
     connections: [ENTRY, ...BROWSE, ...CHECKOUT].map((hop, step) => ({
       ...hop,
       step,
@@ -52,8 +52,8 @@ export const SHOP: Board = {
       ...(hop.to === 'SQS' && { isAsync: true }),
     })),
     flows: [
-      { name: 'Browse', from: 'Shoppers', options: { rate: 200 }, hops: [ENTRY, ...BROWSE] },
-      { name: 'Checkout', from: 'Shoppers', options: { rate: 10, writes: 1 }, hops: [ENTRY, ...CHECKOUT] },
+      { name: 'Browse', from: 'Shoppers', options: { rate: 2_000 }, hops: [ENTRY, ...BROWSE] },
+      { name: 'Checkout', from: 'Shoppers', options: { rate: 100, writes: 1 }, hops: [ENTRY, ...CHECKOUT] },
     ],
     distances: [],
     slice: 1,
