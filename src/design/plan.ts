@@ -411,6 +411,7 @@ export interface UsersPlan extends SampledPlan {
   readonly hotShare?: number
   /** The fraction of requests that are writes. */
   readonly writes: number
+  readonly newKeys?: boolean
   /** The number of jobs that each request creates in a queue. */
   readonly jobs: number
   /** The number of distinct users, or 0 if users are not distinguished. */

@@ -31,7 +31,7 @@ export function reachableHops(design: Design, flow: Flow): Hop[] {
 /** A flow without a first hop sends nothing. A write needs a key, so a flow that writes always has keys. */
 export function workloadOfFlow(design: Design, flow: Flow) {
   const hops = reachableHops(design, flow)
-  const option = (key: keyof typeof FLOW_DEFAULTS) => Number(flow.options[key] ?? FLOW_DEFAULTS[key])
+  const option = (key: 'rate' | 'writes' | 'keys') => Number(flow.options[key] ?? FLOW_DEFAULTS[key])
   const rate = hops.length === 0 ? 0 : option('rate')
   const action = actionOf(flow)
   const hasWriteHop = action ? ACTIONS[action].writes : hops.some(({ operation }) => operation === 'write')

@@ -66,11 +66,12 @@ function divideTraffic(design: Design, { options }: Component, flows: readonly F
     // A request with a write step is never checked for stale reads, so such a step could hide them.
     const hops = reads[i] === 0 ? flow.hops : flow.hops.map(withoutForcedWrite)
     // So could writes that never touch the keys that are read.
-    const overwrites = flow.options.newKeys === true && { newKeys: false }
+    const { newKeys = false } = options
+    const keyChoice = (flow.options.newKeys ?? false) !== newKeys && { newKeys }
     return {
       ...flow,
       hops,
-      options: { ...flow.options, rate, writes: share, keys: options.keys!, ...overwrites },
+      options: { ...flow.options, rate, writes: share, keys: options.keys!, ...keyChoice },
     }
   })
 }
@@ -98,11 +99,12 @@ function writeShareOf(design: Design, flow: Flow): number {
 
 function describeChanges(design: Design, before: Flow, after: Flow): string[] {
   const was: Options = { ...FLOW_DEFAULTS, ...before.options, writes: writeShareOf(design, before) }
-  const changed = FLOW_OPTIONS.filter(({ key }) => was[key] !== after.options[key])
+  const is: Options = { ...FLOW_DEFAULTS, ...after.options }
+  const changed = FLOW_OPTIONS.filter(({ key }) => was[key] !== is[key])
   const list = (values: Options) => changed.map((spec) => formatOption(spec, values[spec.key]!)).join(', ')
   const flow = `The flow “${after.name}”`
   return [
-    ...(changed.length === 0 ? [] : [`${flow} runs with ${list(after.options)} instead of ${list(was)}.`]),
+    ...(changed.length === 0 ? [] : [`${flow} runs with ${list(is)} instead of ${list(was)}.`]),
     ...(isSameJson(before.hops, after.hops)
       ? []
       : [`${flow} carries reads, so its write steps use each request’s own operation.`]),

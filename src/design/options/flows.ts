@@ -2,28 +2,21 @@
 
 import { ACTIONS, type ActionId } from '../actions.ts'
 import { USERS_OPTIONS } from './servers.ts'
-import { choiceOption, forKinds, type OptionSpec, switchOption } from './spec.ts'
+import { choiceOption, forKinds, type OptionSpec } from './spec.ts'
 
-export const FLOW_DEFAULTS = { rate: 100, writes: 0, keys: 100 } as const
+export const FLOW_DEFAULTS = { rate: 100, writes: 0, keys: 100, newKeys: false } as const
 
 const ACTION = choiceOption('action', 'Action', [
   ['none', 'None', 'Requests read or write a key, but carry no data', 'off'],
   ...Object.entries(ACTIONS).map(([id, { title, help }]) => [id, title, help, title] as const),
 ])
 
-const NEW_KEYS = switchOption(
-  'newKeys',
-  'Writes create new keys',
-  'Each write creates a key, as an upload does, so it makes no copy stale. Reads stay on the existing keys',
-  { phrases: ['new keys', 'existing keys'] },
-)
-
 export const FLOW_OPTIONS: readonly OptionSpec[] = [
   ...Object.entries(FLOW_DEFAULTS).map(([key, value]) => {
     const { needs: _, situation: __, ...spec } = USERS_OPTIONS.find((each) => each.key === key)!
     return { ...spec, default: value }
   }),
-  ...forKinds(['users'], [NEW_KEYS, ACTION]),
+  ...forKinds(['users'], [ACTION]),
 ]
 
 /** Whether requests draw their subject from the flow's keys. Other actions have a fixed population. */

@@ -47,6 +47,17 @@ export const USERS_OPTIONS = forKinds(
       basicFor: ['users'],
       spellings: ['# keys|# distinct keys|# unique keys|keyspace #|# items', 'no keys'],
     }),
+    switchOption(
+      'newKeys',
+      'Writes create new keys',
+      'Each write creates a key, as an upload does, so it makes no copy stale. Reads stay on the existing keys',
+      {
+        situation: 'ownWorkload',
+        needs: [{ writes: true }],
+        plan: { node: 'newKeys' },
+        phrases: ['new keys', 'existing keys'],
+      },
+    ),
     choiceOption(
       'arrivals',
       'Arrivals',
