@@ -117,8 +117,8 @@ export interface Requirement {
 export interface Drill {
   readonly text: string
   /**
-   * The duration of the warm-up: 2 s by default, or 0 for a cold start. For an event log without brokers, 6 s are added
-   * so that the log's consumer groups can form.
+   * The duration of the warm-up: 2 s by default, or 0 for a cold start. For a log whose consumers start unassigned,
+   * 6 s are added so that their groups can form.
    */
   readonly warmupS?: number
   readonly seconds: number

@@ -41,7 +41,7 @@ const HARDWARE = ['workers', 'serviceUs', 'capacity', 'distribution', 'resampled
 /** Only a component that the challenge provides can act on the outside world. */
 const EFFECTS = ['notifiesUsers', 'chargesCards']
 const DETECTION = ['healthCheckUs', 'ejectAfter', 'ejectUs', 'maxEjected', 'panicThreshold', 'visibilityUs']
-const COUNTER: Options = { serviceUs: 200 }
+const COUNTER: Options = { workers: 8, serviceUs: 80 }
 
 export interface Conditioned {
   readonly design: Design

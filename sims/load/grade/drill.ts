@@ -1,6 +1,5 @@
 // Runs one drill on one seed: warm-up, faults, and time for the last requests to finish.
 
-import { hasBrokers } from '../../../src/design/stream.ts'
 import type { Link } from '../../../src/engine/intervention.ts'
 import { type Command, createWorld, type World } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
@@ -17,7 +16,7 @@ import { Run } from './run.ts'
 export const SAMPLES_PER_S = 2
 export const DEFAULT_DEADLINE_S = 2
 const DEFAULT_WARMUP_S = 2
-/** Extra warm-up time for a design with an event log. A consumer group takes 4 s to form, and then has to catch up. */
+/** Extra warm-up time for a log whose consumers start unassigned. Their group takes 4 s to form, and then has to catch up. */
 const LOG_STARTUP_S = 6
 /** The time allowed for a write to commit. It is long enough for a disk sync. */
 const COMMIT_US = 20_000
@@ -48,7 +47,7 @@ export function runDrill(
   const awaitsLog =
     warmupS > 0 &&
     !graded.challenge.flows &&
-    selectComponents(graded, 'log').some((log) => !hasBrokers(log) || log.options.startsAssigned === false)
+    selectComponents(graded, 'log').some(({ options }) => options.startsAssigned === false)
   run.advanceTo((warmupS + (awaitsLog ? LOG_STARTUP_S : 0)) * S)
   if (faults[0]?.kind === 'destroy') awaitWrite(run, findTarget(graded, faults[0], turn)?.name, world)
   const startUs = run.nowUs

@@ -12,6 +12,7 @@ export interface GradedDesign extends Wired {
   readonly challenge: Challenge
 }
 
+/** The defaults of new components. They are stated here, because every challenge's limits depend on them. */
 const REAL_SERVERS: Challenge['servers'] = {
   service: 'workers=8, service-time=4ms',
   store: 'workers=8, service-time=400us',

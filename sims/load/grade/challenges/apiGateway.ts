@@ -4,28 +4,29 @@ import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 import { SERVER_CRASH } from './drills.ts'
 
-const USERS = 'users: users [rate=80/s, keys=none]'
-const GATEWAY = 'workers=4, service-time=5ms'
-const BACKEND = 'service [workers=8, service-time=30ms]'
+const USERS = 'users: users [rate=30000/s, keys=none]'
+const SAMPLE = 250
+const BACKEND = 'service [workers=1500, service-time=30ms]'
 
-const COMPONENTS = `
+const components = (gateways: number) => `
+  sample 1:${SAMPLE}
   ${USERS}
   lb: balancer
-  gateway: service * 2 [${GATEWAY}]
+  gateway: service * ${gateways}
   stock: ${BACKEND}
   prices: ${BACKEND}
   reviews: ${BACKEND}`
 
-const retryingPrices = (reviews: string) =>
+const retryingPrices = (reviews: string, gateways = 24) =>
   designText(`
-    ${COMPONENTS}
+    ${components(gateways)}
     users -> lb -> gateway
     gateway -> (stock + prices [retries=1, retry-budget=10%] + reviews [${reviews}])`)
 
 export const challenge: Challenge = {
-  task: 'Build a product page from three services that other teams run. The page needs stock and prices. It should include reviews, but must work without them.',
+  task: 'A shop has 50 million daily users, who view 30,000 product pages per second at peak. Build the page from three services that other teams run. The page needs stock and prices. It should include reviews, but must work without them.',
   workload: USERS,
-  servers: { service: GATEWAY },
+  sample: SAMPLE,
   givens: [
     { declaration: `stock: ${BACKEND}`, text: 'required', isExternal: true },
     { declaration: `prices: ${BACKEND}`, text: 'required', isExternal: true },
@@ -83,13 +84,14 @@ export const challenge: Challenge = {
     {
       id: 'server',
       title: 'Server crash',
-      goal: 'Survive the loss of a gateway server',
+      goal: 'Survive a crash among the gateway servers',
       drill: SERVER_CRASH,
       limits: [{ metric: 'errorRate', max: 0.01, afterS: 4.5 }],
     },
   ],
-  budget: 40,
+  budget: 300,
   hints: [
+    'A gateway server handles 2,000 req/s, so 15 would be fully busy. About 24 leave room for a crash and for random bursts.',
     'Calls in sequence add up. In parallel, the page takes as long as the slowest.',
     'An optional call still waits for its timeout, which is 1 s by default. Shorten it, or add a circuit breaker.',
     'A timeout that is too short drops reviews from healthy pages too.',
@@ -109,7 +111,7 @@ export const challenge: Challenge = {
     {
       title: 'Circuit breaker, and retries in the client',
       line: designText(`
-        ${COMPONENTS}
+        ${components(24)}
         users -> lb [retries=2, retry-budget=10%] -> gateway
         gateway -> (stock + prices + reviews [optional, timeout=500ms, breaker-threshold=50%, breaker-window=10])`),
       why: 'Once the breaker opens, pages do not wait at all and reviews gets no traffic. A client’s retry repeats all three calls.',
@@ -129,6 +131,13 @@ export const challenge: Challenge = {
       why: 'Over a third of healthy calls take longer than the mean, so those pages lose their reviews.',
       fails: ['normal'],
       metric: 'degraded',
+    },
+    {
+      title: 'Gateways sized for the daily average',
+      line: retryingPrices('optional, timeout=150ms', 10),
+      why: 'Ten servers handle 20,000 req/s, so their queues are full at peak, and a third of the pages fail.',
+      fails: ['normal', 'hang', 'flaky', 'server'],
+      metric: 'p50Ms',
     },
   ],
 }

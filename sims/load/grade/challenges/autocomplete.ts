@@ -3,10 +3,12 @@
 import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 
-const USERS = 'users: users [rate=60/s, writes=0%, keys=100]'
+const USERS = 'users: users [rate=10000/s, writes=0%, keys=100000]'
+const SAMPLE = 150
 const SHARDS = ['trie-a', 'trie-b', 'trie-c', 'trie-d']
-const SHARD = 'workers=4, service-time=10ms'
-const API = 'workers=8, service-time=1ms'
+const SHARD = 'workers=64, service-time=10ms'
+/** A slow API server overflows its queue, so its requests must go elsewhere too. */
+const API_CALL = 'hedge-after=100ms, retries=1'
 
 const queryShards = (servers: number, call: string) => `
   ${SHARDS.map((name) => `${name}: service * ${servers} [${SHARD}]`).join('\n')}
@@ -14,26 +16,27 @@ const queryShards = (servers: number, call: string) => `
 
 const cached = (call: string) =>
   designText(`
+    sample 1:${SAMPLE}
     ${USERS}
     cdn: cdn
     lb: balancer
-    api: service * 2 [${API}]
-    users -> cdn -> lb -> api
-    ${queryShards(1, call)}`)
+    api: service * 10
+    users -> cdn -> lb -> api [${API_CALL}]
+    ${queryShards(4, call)}`)
 
 const replicated = (api: string, call: string) =>
   designText(`
+    sample 1:${SAMPLE}
     ${USERS}
     lb: balancer
-    api: service * 2 [${api}]
-    users -> lb -> api
-    ${queryShards(2, call)}`)
+    api: service * 15 ${api}
+    users -> lb -> api [${API_CALL}]
+    ${queryShards(5, call)}`)
 
 export const challenge: Challenge = {
-  task: 'Suggest completions for every keystroke from an index with four shards. Stay fast when one server of a shard or service is slow or down. You may return partial results then, but not as a rule.',
+  task: '40 million daily users type 10,000 characters per second into a search box, and 20,000 at peak. Suggest completions for every keystroke from an index with four shards. Stay fast when one server of a shard or service is slow or down. You may return partial results then, but not as a rule.',
   workload: USERS,
-  slice: 1000,
-  servers: { service: API },
+  sample: SAMPLE,
   givens: SHARDS.map((name) => ({
     declaration: `${name}: service [${SHARD}]`,
     text: 'One shard of the index. More servers are replicas of it',
@@ -71,7 +74,7 @@ export const challenge: Challenge = {
       limits: [
         { metric: 'p99Ms', max: 200 },
         { metric: 'errorRate', max: 0.01 },
-        { metric: 'degraded', max: 0.4 },
+        { metric: 'degraded', max: 0.6 },
       ],
     },
     {
@@ -90,12 +93,13 @@ export const challenge: Challenge = {
       ],
     },
   ],
-  budget: 110,
+  budget: 420,
   hints: [
+    'Without a cache, every shard gets all 20,000 req/s of the peak. At 6,400 req/s each, that takes five replicas with headroom.',
     'Query the shards in parallel, so that their latencies do not add up.',
     'A request waits for its slowest shard. Either stop waiting for that shard, or ask another replica of it.',
     'An optional call with a short timeout returns partial results. A cache of popular prefixes keeps most results complete.',
-    'A hedged request goes to a second replica after a delay. Hedges are paid from the retry budget, which is 10% by default.',
+    'A hedged request goes to a second replica after a delay. A slow server also rejects requests once its queue is full, so allow a retry.',
   ],
   notSimulated: [
     'Loss of a cache server, or a slow one',
@@ -110,15 +114,15 @@ export const challenge: Challenge = {
     },
     {
       title: 'Replicated shards with hedged requests',
-      line: replicated(API, 'hedge-after=30ms, retry-budget=100%'),
-      why: 'A call that takes over 30 ms also goes to the other replica. Results are always complete, for twice as many index servers.',
+      line: replicated('', 'hedge-after=30ms, retries=1'),
+      why: 'A call that takes over 30 ms or is rejected also goes to another replica. Results are always complete, but without a cache the design needs more servers.',
     },
   ],
   mistakes: [
     {
       title: 'Replicas without hedging',
-      line: replicated(`${API}, health-check=1s, panic-mode`, 'timeout=1s'),
-      why: 'A slow replica still passes its health checks, so it gets half of the calls, and every such request waits for it.',
+      line: replicated('[health-check=1s, panic-mode]', 'timeout=1s'),
+      why: 'A slow replica still passes its health checks, so it gets a fifth of the calls, which wait for it or overflow its queue.',
       fails: ['slow'],
       metric: 'p99Ms',
     },

@@ -3,23 +3,27 @@
 import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 
-const USERS = 'users: users [rate=80/s, keys=none]'
-const PAGE = 'workers=8, service-time=5ms, threads=40'
-const CORE = 'core: service [workers=8, service-time=10ms]'
-const RECS = 'recs: service [workers=8, service-time=20ms]'
+const USERS = 'users: users [rate=20000/s, keys=none]'
+const SAMPLE = 200
+const PAGE = 'workers=8, service-time=4ms, threads=200'
+const CORE = 'core: service [workers=1000, service-time=10ms]'
+const RECS = 'recs: service [workers=2000, service-time=20ms]'
 const BREAKER = 'breaker-threshold=50%, breaker-window=10, breaker-probes=1'
 
 const design = (call: string) =>
   designText(`
+    sample 1:${SAMPLE}
     ${USERS}
-    page: service [${PAGE}]
+    lb: balancer
+    page: service * 30 [${PAGE}]
     ${CORE}
     ${RECS}
-    users -> page -> (core + recs [${call}])`)
+    users -> lb -> page -> (core + recs [${call}])`)
 
 export const challenge: Challenge = {
-  task: 'Render a personalized home page from core content and recommendations. Show recommendations while their service is healthy, stay up and fast when it hangs, and bring them back within seconds after an outage.',
+  task: '100 million daily users load the home page 20,000 times per second, and 40,000 at peak. Render it from core content and personal recommendations. Show recommendations while their service is healthy, stay up and fast when it hangs, and bring them back within seconds after an outage.',
   workload: USERS,
+  sample: SAMPLE,
   servers: { service: PAGE },
   givens: [
     { declaration: CORE, text: 'Another team’s service for the core content', isExternal: true },
@@ -59,7 +63,7 @@ export const challenge: Challenge = {
       },
       limits: [
         { metric: 'errorRate', max: 0.01 },
-        { metric: 'p99Ms', max: 250, afterS: 1 },
+        { metric: 'p50Ms', max: 220, afterS: 1 },
       ],
     },
     {
@@ -78,10 +82,11 @@ export const challenge: Challenge = {
       ],
     },
   ],
-  budget: 25,
+  budget: 400,
   hints: [
+    'At 2,000 req/s per server, the peak keeps 20 servers fully busy. Add half as many again.',
     'An optional call may fail without failing the page. The page still waits for it.',
-    'At 80 req/s and a 1 s timeout, a hung dependency holds 80 threads. A server has 40.',
+    'Each of 30 servers gets 667 req/s. With a 1 s timeout, a hung dependency would hold 667 threads, and a server has 200.',
     'Shorten the wait with a timeout above the usual p99 of recs, or skip the call with a circuit breaker.',
     'An open breaker keeps rejecting calls until it becomes half-open. The default is 10 s.',
   ],
@@ -90,11 +95,11 @@ export const challenge: Challenge = {
     {
       title: 'A short timeout',
       line: design('optional, timeout=150ms'),
-      why: 'A hang holds about 12 threads, and recovery is immediate. During the hang every page waits 150 ms, and recs gets its full traffic.',
+      why: 'A hang holds about 100 of a server’s 200 threads, and recovery is immediate. During the hang every page waits 150 ms, and recs gets its full traffic.',
     },
     {
       title: 'A circuit breaker and a bulkhead',
-      line: design(`optional, timeout=500ms, pool-size=20, ${BREAKER}, breaker-open=2s`),
+      line: design(`optional, timeout=500ms, pool-size=100, ${BREAKER}, breaker-open=2s`),
       why: 'The pool protects the threads until the breaker opens. After that only probes wait, and recs is left alone. Recommendations return up to 2 s late.',
     },
   ],

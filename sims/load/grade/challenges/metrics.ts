@@ -3,35 +3,38 @@
 
 import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
+import { LARGE_TIER } from './drills.ts'
 
-const HOSTS = 'hosts: users [rate=60/s, writes=100%, keys=10000]'
-const SERVICE = 'workers=4, service-time=2ms'
-const DATABASE = 'workers=4, service-time=20ms'
+const HOSTS = 'hosts: users [rate=50000/s, writes=100%, new-keys]'
+const SAMPLE = 800
 
 /** `buffer` declares what lies between ingest and the two consumers, and connects it. */
 const design = (buffer: string) =>
   designText(`
+    sample 1:${SAMPLE}
     ${HOSTS}
-    ingest: service [${SERVICE}]
+    lb: balancer
+    ingest: service * 180
     ${buffer}
-    writer: service * 2 [${SERVICE}]
-    series: database [${DATABASE}]
-    alerts: service * 2 [${SERVICE}]
-    hosts -> ingest
+    writer: service * 100
+    series: database [shards=12]
+    alerts: service * 100
+    hosts -> lb -> ingest
     writer -> series`)
 
 const throughLog = (options: string) =>
   design(`
-    kafka: log [${options}, starts-assigned=off]
+    kafka: log [${options}]
     ingest -> kafka -> writer
     kafka -> alerts`)
 
 export const challenge: Challenge = {
-  task: 'Collect samples from a fleet of hosts, store them, and check each one against the alert rules. Hosts must not wait when traffic peaks or the database is down, and processing must resume soon after a consumer crashes.',
+  task: '500,000 hosts each report a batch of samples every 10 s, which is 50,000 req/s. Store the samples, and check each one against the alert rules. Hosts must not wait when traffic peaks or the database is down, and processing must resume soon after a consumer crashes.',
   workload: HOSTS,
-  slice: 100,
-  servers: { service: SERVICE, store: DATABASE },
-  givens: [{ declaration: `alerts: service [${SERVICE}]`, text: 'Evaluates the alert rules' }],
+  sample: SAMPLE,
+  givens: [
+    { declaration: 'alerts: service [workers=8, service-time=4ms]', text: 'Evaluates the alert rules' },
+  ],
   job: {
     text: 'A service stores every sample in a database, and every sample reaches alerts.',
     anyOf: [
@@ -91,7 +94,7 @@ export const challenge: Challenge = {
       title: 'Consumer crash',
       goal: 'Resume storing and alerting when a consumer crashes',
       drill: {
-        text: 'The busiest server of a consumer crashes and stays down.',
+        text: `The busiest server of a consumer crashes and stays down. ${LARGE_TIER}`,
         warmupS: 0.5,
         seconds: 13,
         faults: [{ kind: 'crash', target: 'consumer' }],
@@ -102,23 +105,24 @@ export const challenge: Challenge = {
       ],
     },
   ],
-  budget: 100,
+  budget: 5000,
   hints: [
+    'An incident brings 250,000 req/s, which keeps 125 ingest servers fully busy. Behind a buffer, four times the usual 50,000 req/s is plenty to catch up.',
     'A queue or an event log accepts samples while the database is slow or down.',
     'The consumers of a queue compete for its jobs. Each consumer of a log gets every record.',
-    'A partition is processed in order, one record at a time, so the partition count limits how fast a backlog drains.',
+    'A partition is processed in order, one record at a time, at about 150 records per second. The partition count therefore limits how fast a backlog drains.',
     'The partitions of a crashed consumer stall until its session times out. The default is 45 s.',
   ],
   notSimulated: [
     'Dashboard queries, downsampling and retention',
     'Loss of an application server that is not a consumer',
-    'Batching: each request is one sample',
+    'Batching by consumers: each report is one record and one write',
     'Duplicates: storing a sample twice is taken to be harmless',
   ],
   answers: [
     {
       title: 'One log with two consumer groups',
-      line: throughLog('partitions=12, session-timeout=3s'),
+      line: throughLog('partitions=2000, session-timeout=3s'),
       why: 'Storage and alerting read the same log at their own pace, and each series stays in order. A crash stalls some partitions until the session times out.',
     },
     {
@@ -144,16 +148,16 @@ export const challenge: Challenge = {
     },
     {
       title: 'The default session timeout',
-      line: throughLog('partitions=12'),
+      line: throughLog('partitions=2000'),
       why: 'The log waits 45 s before it reassigns the partitions of a crashed consumer.',
       fails: ['consumer'],
       metric: 'jobDelayS',
     },
     {
       title: 'Too few partitions',
-      line: throughLog('partitions=2, session-timeout=3s'),
-      why: 'Two partitions allow two writes at a time, however many servers there are.',
-      fails: ['lag', 'storage'],
+      line: throughLog('partitions=100, session-timeout=3s'),
+      why: 'A hundred partitions allow a hundred writes at a time, however many servers there are.',
+      fails: ['lag', 'storage', 'consumer'],
       metric: 'jobDelayS',
     },
   ],

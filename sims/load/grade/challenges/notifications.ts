@@ -3,26 +3,28 @@
 import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 
-const USERS = 'users: users [rate=30/s, writes=100%, keys=1000]'
-const EMAIL = 'workers=8, service-time=100ms'
+const USERS = 'users: users [rate=3000/s, writes=100%, new-keys]'
+const SAMPLE = 100
+const EMAIL = 'workers=800, service-time=100ms'
 const IDEMPOTENT_EMAIL = `${EMAIL}, idempotency-keys`
 
 const queued = (queue: string, email: string) =>
   designText(`
+    sample 1:${SAMPLE}
     ${USERS}
     queue: ${queue}
-    sender: service * 2
+    sender: service * 4
     email: database [${email}]
     users -> queue -> sender -> email`)
 
 export const challenge: Challenge = {
-  task: 'Accept notifications quickly and send each one exactly once through an email provider that is slow and sometimes down.',
+  task: 'A product with 100 million daily users sends 3,000 emails per second, and 12,000 during a campaign. Accept them quickly and send each one exactly once through an email provider that is slow and sometimes down.',
   workload: USERS,
-  slice: 100,
+  sample: SAMPLE,
   givens: [
     {
       declaration: `email: database [${EMAIL}]`,
-      text: 'the provider. It sends 80 emails per second and honors idempotency keys',
+      text: 'the provider. It sends 8,000 emails per second and honors idempotency keys',
       isExternal: true,
     },
   ],
@@ -83,9 +85,10 @@ export const challenge: Challenge = {
       ],
     },
   ],
-  budget: 70,
+  budget: 220,
   hints: [
     'Callers should not wait for the provider. Put a queue in between.',
+    'The provider takes 8,000 emails per second, which four sender servers supply. An API in front of the queue must take all 12,000.',
     'A job that fails comes back after the visibility timeout. How long is that by default?',
     'A sender that gets no response cannot tell whether the email went out. Idempotency keys make it safe to send again.',
   ],
@@ -103,11 +106,12 @@ export const challenge: Challenge = {
     {
       title: 'Partitioned log behind an API',
       line: designText(`
-        ${USERS}
+        sample 1:${SAMPLE}
+    ${USERS}
         lb: balancer
-        api: service * 2
-        kafka: log [partitions=24, session-timeout=2s, starts-assigned=off]
-        sender: service * 2
+        api: service * 10
+        kafka: log [partitions=800, session-timeout=2s]
+        sender: service * 4
         email: database [${IDEMPOTENT_EMAIL}]
         users -> lb -> api -> kafka -> sender -> email`),
       why: 'Each recipient’s emails stay in order. A failing email holds up its partition, and a crash stalls partitions until the session times out.',
@@ -125,7 +129,7 @@ export const challenge: Challenge = {
       title: 'The default visibility timeout',
       line: queued('queue', IDEMPOTENT_EMAIL),
       why: 'A failed job stays hidden for 30 s before anybody tries it again.',
-      fails: ['outage', 'burst', 'server'],
+      fails: ['outage', 'server'],
       metric: 'jobDelayS',
     },
   ],

@@ -3,15 +3,17 @@
 import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 
-const UPLOADERS = 'uploaders: users [rate=15/s, writes=100%, keys=1000]'
-const VIEWERS = 'viewers: users [rate=100/s, writes=0%, keys=100]'
-const BLOBS = 'blobs: database [workers=12, service-time=50ms]'
-const THUMBNAILER = 'workers=2, service-time=300ms'
+const UPLOADERS = 'uploaders: users [rate=2000/s, writes=100%, new-keys]'
+const VIEWERS = 'viewers: users [rate=20000/s, writes=0%, keys=1000000]'
+const SAMPLE = 160
+const BLOBS = 'blobs: database [workers=2500, service-time=50ms]'
+const THUMBNAILER = 'workers=8, service-time=400ms, distribution=constant'
 
 const UPLOADS = `
+  sample 1:${SAMPLE}
   ${UPLOADERS}
   lb: balancer
-  api: service * 2
+  api: service * 3
   ${BLOBS}
   db: database [replication=semi-sync, replicas=2]
   uploaders -> lb -> api -> blobs
@@ -19,7 +21,7 @@ const UPLOADS = `
 
 const QUEUED_THUMBNAILS = `
   queue: queue
-  thumbnailer: service * 3 [${THUMBNAILER}]
+  thumbnailer: service * 150 [${THUMBNAILER}]
   api -> queue -> thumbnailer`
 
 const VIEWS_FROM_CDN = `
@@ -28,9 +30,9 @@ const VIEWS_FROM_CDN = `
   viewers -> cdn -> blobs`
 
 export const challenge: Challenge = {
-  task: 'Store each upload’s image and metadata, and generate its thumbnails. Uploads must be quick, their metadata must survive a database crash, and a photo that goes viral must not overload the blob store.',
+  task: '200 million daily users upload 2,000 photos and view 20,000 per second. Store each upload’s image and metadata, and generate its thumbnails. Uploads must be quick, their metadata must survive a database crash, and a photo that goes viral must not overload the blob store.',
   workload: `${UPLOADERS}\n${VIEWERS}`,
-  slice: 100,
+  sample: SAMPLE,
   givens: [
     { declaration: BLOBS, text: 'a managed object store', isExternal: true },
     {
@@ -56,7 +58,7 @@ export const challenge: Challenge = {
       goal: 'Acknowledge uploads quickly, and keep up with thumbnails',
       drill: { text: 'Normal traffic runs for 12 s.', seconds: 12, faults: [] },
       limits: [
-        { metric: 'p99Ms', users: 'uploaders', max: 500 },
+        { metric: 'p99Ms', users: 'uploaders', max: 450 },
         { metric: 'errorRate', max: 0.01 },
         { metric: 'jobDelayS', max: 4 },
       ],
@@ -71,8 +73,8 @@ export const challenge: Challenge = {
         faults: [{ kind: 'traffic', factor: 4, users: 'viewers', isOneKey: true }],
       },
       limits: [
-        { metric: 'p99Ms', users: 'viewers', max: 250 },
         { metric: 'errorRate', max: 0.01 },
+        { metric: 'p99Ms', users: 'viewers', max: 250 },
       ],
     },
     {
@@ -90,10 +92,10 @@ export const challenge: Challenge = {
       ],
     },
   ],
-  budget: 160,
+  budget: 2500,
   hints: [
     'The uploader does not need to wait for thumbnails. Queue them.',
-    'A thumbnailer server finishes about 7 photos per second. How many do 15 uploads per second need?',
+    'A thumbnailer server finishes 20 photos per second, so 2,000 uploads per second keep 100 fully busy. Add headroom.',
     'Photos never change, so a CDN or a cache can serve almost every view.',
     'Losing the metadata loses the photo. Use replication that waits for a second copy.',
   ],
@@ -112,15 +114,17 @@ export const challenge: Challenge = {
     {
       title: 'An image service with a cache',
       line: designText(`
+        sample 1:${SAMPLE}
         ${UPLOADERS}
-        api: service
+        upload-lb: balancer
+        api: service * 3
         ${BLOBS}
         db: database [replication=raft, nodes=3]
-        uploaders -> api -> (blobs + db)
+        uploaders -> upload-lb -> api -> (blobs + db)
         ${QUEUED_THUMBNAILS}
         ${VIEWERS}
         lb: balancer
-        images: service * 3
+        images: service * 60
         cache: cache
         viewers -> lb -> images -> cache
         images -> blobs`),
@@ -132,11 +136,11 @@ export const challenge: Challenge = {
       title: 'Thumbnails during the upload',
       line: designText(`
         ${UPLOADS}
-        thumbnailer: service * 5 [${THUMBNAILER}]
+        thumbnailer: service * 180 [${THUMBNAILER}]
         api -> thumbnailer
         ${VIEWS_FROM_CDN}`),
       why: 'More thumbnailers do not shorten the time that one photo takes.',
-      fails: ['uploads', 'primary'],
+      fails: ['uploads'],
       metric: 'p99Ms',
     },
     {
@@ -146,9 +150,9 @@ export const challenge: Challenge = {
         ${QUEUED_THUMBNAILS}
         ${VIEWERS}
         viewers -> blobs`),
-      why: 'The blob store serves 240 req/s, and a viral photo brings 400.',
+      why: 'The blob store serves 50,000 req/s, and a viral photo brings 80,000.',
       fails: ['viral'],
-      metric: 'p99Ms',
+      metric: 'errorRate',
     },
   ],
 }

@@ -3,11 +3,13 @@
 import { designText } from '../../compile/builtIn.ts'
 import type { Challenge, Fault } from '../challenge.ts'
 
-const USERS = 'users: users [rate=80/s, keys=none, distinct-users=20]'
-const SCRAPER = 'scraper: users [rate=10/s, keys=none, distinct-users=1]'
+const USERS = 'users: users [rate=8000/s, keys=none, distinct-users=2000]'
+const SCRAPER = 'scraper: users [rate=1000/s, keys=none, distinct-users=1]'
+const SAMPLE = 100
 const FLOOD: Fault = { kind: 'traffic', factor: 25, users: 'scraper' }
 
 const BEHIND_BALANCER = `
+  sample 1:${SAMPLE}
   ${USERS}
   lb: balancer
   ${SCRAPER}
@@ -17,32 +19,33 @@ const BEHIND_BALANCER = `
 const withLocalLimit = (limit: string) =>
   designText(`
     ${BEHIND_BALANCER}
-    api: service * 2 [rate-limit=${limit}, per-user]
+    api: service * 8 [rate-limit=${limit}, per-user]
     lb -> api`)
 
 const withCounter = (call: string) =>
   designText(`
     ${BEHIND_BALANCER}
-    limiter: limiter * 2 [rate-limit=20/s, per-user]
-    api: service * 2
-    redis: database [service-time=200us]
+    limiter: limiter * 2 [rate-limit=2000/s, per-user]
+    api: service * 8
+    redis: database [service-time=80us]
     lb -> limiter -> redis [shared-limit, ${call}]
     limiter -> api`)
 
 export const challenge: Challenge = {
-  task: 'Hold every client to a quota of 20 req/s, however many servers it reaches. Clients within their quota must not notice an abuser or an outage of a shared counter, and must be served again within seconds when a limiter crashes.',
+  task: 'A public API gets 9,000 req/s from 2,000 clients. Hold every client to a quota of 2,000 req/s, however many servers it reaches. Clients within their quota must not notice an abuser or an outage of a shared counter, and must be served again within seconds when a limiter crashes.',
   workload: `${USERS}\n${SCRAPER}`,
   sharesEntry: true,
+  sample: SAMPLE,
   job: { text: 'A service handles every admitted request.', anyOf: [[{ through: ['service'] }]] },
   requirements: [
     {
       id: 'abuse',
       title: 'Abusive client',
       goal: 'Enforce the quota without hurting others',
-      drill: { text: 'One client sends 250 req/s for 5 s.', warmupS: 1, seconds: 5, faults: [FLOOD] },
+      drill: { text: 'One client sends 25,000 req/s for 5 s.', warmupS: 1, seconds: 5, faults: [FLOOD] },
       limits: [
-        { metric: 'goodput', users: 'scraper', max: 25, afterS: 1 },
-        { metric: 'goodput', users: 'scraper', min: 15, afterS: 1 },
+        { metric: 'goodput', users: 'scraper', max: 2_500, afterS: 1 },
+        { metric: 'goodput', users: 'scraper', min: 1_500, afterS: 1 },
         { metric: 'errorRate', users: 'users', max: 0.01 },
         { metric: 'p99Ms', users: 'users', max: 200 },
       ],
@@ -59,7 +62,7 @@ export const challenge: Challenge = {
       },
       limits: [
         { metric: 'errorRate', users: 'users', max: 0.02, afterS: 4.5 },
-        { metric: 'goodput', users: 'scraper', max: 25, afterS: 4.5 },
+        { metric: 'goodput', users: 'scraper', max: 2_500, afterS: 4.5 },
       ],
     },
     {
@@ -78,8 +81,9 @@ export const challenge: Challenge = {
       ],
     },
   ],
-  budget: 50,
+  budget: 140,
   hints: [
+    'With the abuser held to its quota, 10,000 req/s are admitted. That keeps five servers fully busy, and eight leave room for a crash.',
     'One limit for everybody lets the abuser use up the allowance of the others. Limit per user.',
     'A limit applies to each server separately. Divide the quota among them, or let rate limiters share a Redis.',
     'If the counter is down, should requests fail? Make that call optional, with a short timeout.',
@@ -99,16 +103,16 @@ export const challenge: Challenge = {
     },
     {
       title: 'Local limits',
-      line: withLocalLimit('10/s'),
-      why: 'Each of two servers enforces half the quota, with no shared state. The quota shrinks when a server is lost.',
+      line: withLocalLimit('250/s'),
+      why: 'Each of eight servers enforces an eighth of the quota, with no shared state. The quota shrinks when a server is lost.',
     },
   ],
   mistakes: [
     {
       title: 'The full quota on every server',
-      line: withLocalLimit('20/s'),
-      why: 'The balancer spreads the abuser over both servers, so it gets twice its quota.',
-      fails: ['abuse'],
+      line: withLocalLimit('2000/s'),
+      why: 'The balancer spreads the abuser over eight servers, so it takes most of their capacity.',
+      fails: ['abuse', 'limiter'],
       metric: 'goodput',
     },
     {

@@ -9,6 +9,7 @@ const RUNNER = 'workers=1, service-time=200ms, distribution=constant'
 
 const elected = (options: string) =>
   designText(`
+    sample 1:1
     ${CLOCK}
     runner: service * 2 [${RUNNER}, leader-election, ${options}]
     db: database
@@ -18,8 +19,9 @@ const elected = (options: string) =>
 const WARMUP_S = 2.5
 
 export const challenge: Challenge = {
-  task: 'A clock triggers a job every 400 ms, and each run overwrites the previous result. One server must do all the runs. A standby must take over when it fails, though triggers may be missed meanwhile. A server that only seemed dead must not overwrite newer results.',
+  task: 'A clock triggers a job every 400 ms, however many users the product has, and each run overwrites the previous result. One server must do all the runs. A standby must take over when it fails, though triggers may be missed meanwhile. A server that only seemed dead must not overwrite newer results.',
   workload: CLOCK,
+  sample: 1,
   givens: [{ declaration: `runner: service [${RUNNER}]`, text: 'Runs the job' }],
   job: {
     text: 'Every trigger reaches runner, and its result is stored in a database.',
@@ -86,7 +88,8 @@ export const challenge: Challenge = {
     {
       title: 'A log with one partition',
       line: designText(`
-        ${CLOCK}
+        sample 1:1
+    ${CLOCK}
         kafka: log [partitions=1, session-timeout=2s, starts-assigned=off]
         runner: service * 2 [${RUNNER}]
         db: database [idempotency-keys]
@@ -98,7 +101,8 @@ export const challenge: Challenge = {
     {
       title: 'A load balancer with health checks',
       line: designText(`
-        ${CLOCK}
+        sample 1:1
+    ${CLOCK}
         lb: balancer
         runner: service * 2 [${RUNNER}]
         db: database

@@ -3,13 +3,15 @@
 import { designText } from '../../compile/builtIn.ts'
 import type { Challenge } from '../challenge.ts'
 
-const EU = 'eu-viewers: users in eu [rate=60/s, writes=0%, keys=60]'
-const US = 'us-viewers: users in us [rate=60/s, writes=0%, keys=60]'
+const EU = 'eu-viewers: users in eu [rate=25000/s, writes=0%, keys=60]'
+const US = 'us-viewers: users in us [rate=25000/s, writes=0%, keys=60]'
 const DISTANCE = 'distance eu us 40ms'
-const STORAGE = 'storage: database in us [workers=4, service-time=50ms]'
+const STORAGE = 'storage: database in us [workers=1600, service-time=50ms, queue-size=40000]'
+const SAMPLE = 400
 
 const oneCdn = (cdn: string) =>
   designText(`
+    sample 1:${SAMPLE}
     ${EU}
     cdn: cdn * 2 ${cdn}
     ${STORAGE}
@@ -19,10 +21,10 @@ const oneCdn = (cdn: string) =>
     us-viewers -> cdn`)
 
 export const challenge: Challenge = {
-  task: 'Serve video chunks to viewers in Europe and the US from an object store in the US that handles only 80 req/s. Most chunks must come from nearby, and the store must survive a premiere and the loss of a cache.',
+  task: '200,000 viewers in Europe and the US each fetch a video chunk every 4 s, which is 50,000 req/s. The object store, in the US, handles only 32,000 req/s. Most chunks must come from nearby, and the store must survive a premiere and the loss of a cache.',
   workload: `${EU}\n${US}\n${DISTANCE}`,
   homeRegion: 'us',
-  slice: 1000,
+  sample: SAMPLE,
   givens: [
     { declaration: STORAGE, text: 'The object store. It is free, and cannot be scaled', isExternal: true },
   ],
@@ -58,7 +60,7 @@ export const challenge: Challenge = {
         faults: [{ kind: 'traffic', factor: 5, isOneKey: true }],
       },
       limits: [
-        { metric: 'requestRate', component: 'storage', max: 10 },
+        { metric: 'requestRate', component: 'storage', max: 4_000 },
         { metric: 'errorRate', max: 0.01 },
       ],
     },
@@ -73,7 +75,7 @@ export const challenge: Challenge = {
         faults: [{ kind: 'crash', target: 'cache' }],
       },
       limits: [
-        { metric: 'requestRate', component: 'storage', max: 25, afterS: 1 },
+        { metric: 'requestRate', component: 'storage', max: 10_000, afterS: 1 },
         { metric: 'errorRate', max: 0.01, afterS: 1 },
       ],
     },
@@ -88,13 +90,15 @@ export const challenge: Challenge = {
   notSimulated: [
     'Bandwidth, chunk sizes and adaptive bitrates',
     'Uploads and transcoding',
+    `Small loads on the store: even a coalesced or first fetch of a chunk counts as ${SAMPLE} requests`,
     'The long tail: every chunk fits in one cache',
   ],
   answers: [
     {
       title: 'Regional edges and an origin shield',
       line: designText(`
-        ${EU}
+        sample 1:${SAMPLE}
+    ${EU}
         eu-edge: cdn in eu [coalescing]
         shield: cache in us
         ${STORAGE}
@@ -122,7 +126,8 @@ export const challenge: Challenge = {
     {
       title: 'Independent regional caches',
       line: designText(`
-        ${EU}
+        sample 1:${SAMPLE}
+    ${EU}
         eu-edge: cdn in eu [coalescing]
         ${STORAGE}
         ${US}

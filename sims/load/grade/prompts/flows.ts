@@ -9,6 +9,13 @@ export const FLOWS: readonly Prompt[] = [
     title: 'Design a job queue',
     blurb: 'Every job must complete, even if a worker crashes partway through.',
     design: `
+      sample 1:50
+      users: users [rate=2000/s, writes=100%, new-keys]
+      jobs: queue
+      worker: service * 80 [workers=8, service-time=200ms]
+      db: database
+      users -> jobs -> worker -> db`,
+    formerDesign: `
       users: users [rate=20/s, writes=100%, keys=1000]
       jobs: queue
       worker: service * 2 [workers=4, service-time=200ms]
@@ -33,6 +40,16 @@ export const FLOWS: readonly Prompt[] = [
     title: 'Design search autocomplete',
     blurb: 'Every keystroke is a request that four shards must answer quickly.',
     design: `
+      sample 1:150
+      users: users [rate=10000/s, writes=0%, keys=100000]
+      lb: balancer
+      api: service * 8
+      trie-a: service * 3 [workers=64, service-time=10ms]
+      trie-b: service * 3 [workers=64, service-time=10ms]
+      trie-c: service * 3 [workers=64, service-time=10ms]
+      trie-d: service * 3 [workers=64, service-time=10ms]
+      users -> lb -> api -> (trie-a + trie-b + trie-c + trie-d)`,
+    formerDesign: `
       users: users [rate=60/s, writes=0%, keys=100]
       api: service [workers=8, service-time=1ms]
       trie-a: service [workers=4, service-time=10ms]
@@ -59,6 +76,15 @@ export const FLOWS: readonly Prompt[] = [
     title: 'Design a metrics platform',
     blurb: 'Thousands of hosts report continuously, and traffic peaks during incidents.',
     design: `
+      sample 1:800
+      hosts: users [rate=50000/s, writes=100%, new-keys]
+      lb: balancer
+      ingest: service * 50
+      series: database [shards=5]
+      alerts: service * 50
+      hosts -> lb -> ingest -> series
+      ingest -> alerts`,
+    formerDesign: `
       hosts: users [rate=60/s, writes=100%, keys=10000]
       ingest: service [workers=4, service-time=2ms]
       series: database [workers=4, service-time=20ms]
@@ -113,6 +139,15 @@ export const FLOWS: readonly Prompt[] = [
     title: 'Design video streaming',
     blurb: 'Millions of viewers watch the same videos, served from nearby caches.',
     design: `
+      sample 1:400
+      eu-viewers: users in eu [rate=25000/s, writes=0%, keys=60]
+      us-edge: cdn in us
+      storage: database in us [workers=1600, service-time=50ms, queue-size=40000]
+      us-viewers: users in us [rate=25000/s, writes=0%, keys=60]
+      distance eu us 40ms
+      eu-viewers -> us-edge -> storage
+      us-viewers -> us-edge`,
+    formerDesign: `
       eu-viewers: users in eu [rate=60/s, writes=0%, keys=60]
       us-edge: cdn in us
       storage: database in us [workers=4, service-time=50ms]
@@ -150,6 +185,14 @@ export const FLOWS: readonly Prompt[] = [
     title: 'Design a home page that stays up',
     blurb: 'Recommendations are optional, so their failure must not take the page down.',
     design: `
+      sample 1:200
+      users: users [rate=20000/s, keys=none]
+      lb: balancer
+      page: service * 20 [threads=200]
+      core: service [workers=1000, service-time=10ms]
+      recs: service [workers=2000, service-time=20ms]
+      users -> lb -> page -> (core + recs)`,
+    formerDesign: `
       users: users [rate=80/s, keys=none]
       page: service [workers=8, service-time=5ms, threads=40]
       core: service [workers=8, service-time=10ms]
@@ -175,6 +218,12 @@ export const FLOWS: readonly Prompt[] = [
     title: 'Design a job that runs on one server',
     blurb: 'One server runs the job, and one that only seemed dead must not overwrite newer results.',
     design: `
+      sample 1:1
+      clock: users [rate=2.5/s, writes=100%, keys=1, arrivals=evenly-spaced]
+      runner: service [workers=1, service-time=200ms, distribution=constant]
+      db: database
+      clock -> runner [timeout=30s] -> db`,
+    formerDesign: `
       clock: users [rate=2.5/s, writes=100%, keys=1, arrivals=evenly-spaced]
       runner: service [workers=1, service-time=200ms, distribution=constant]
       db: database

@@ -30,6 +30,14 @@ export const REQUESTS: readonly Prompt[] = [
     title: 'Design a rate limiter',
     blurb: 'Stop a few clients from using all the capacity, on one server and across many.',
     design: `
+      sample 1:100
+      users: users [rate=8000/s, keys=none, distinct-users=2000]
+      lb: balancer
+      api: service * 8
+      scraper: users [rate=1000/s, keys=none, distinct-users=1]
+      users -> lb -> api
+      scraper -> lb`,
+    formerDesign: `
       users: users [rate=80/s, keys=none, distinct-users=20]
       api: service
       scraper: users [rate=10/s, keys=none, distinct-users=1]
@@ -54,6 +62,13 @@ export const REQUESTS: readonly Prompt[] = [
     title: 'Design a notification service',
     blurb: 'Providers are slow and unreliable, and callers should not have to wait for them.',
     design: `
+      sample 1:100
+      users: users [rate=3000/s, writes=100%, new-keys]
+      lb: balancer
+      sender: service * 3
+      email: database [workers=800, service-time=100ms]
+      users -> lb -> sender -> email`,
+    formerDesign: `
       users: users [rate=30/s, writes=100%, keys=1000]
       sender: service
       email: database [workers=8, service-time=100ms]
@@ -95,6 +110,20 @@ export const REQUESTS: readonly Prompt[] = [
     title: 'Design photo sharing',
     blurb: 'Images and metadata are stored separately, thumbnails are slow, and one photo goes viral.',
     design: `
+      sample 1:160
+      uploaders: users [rate=2000/s, writes=100%, new-keys]
+      lb: balancer
+      api: service * 3
+      blobs: database [workers=2500, service-time=50ms]
+      db: database
+      queue: queue
+      thumbnailer: service * 60 [workers=8, service-time=400ms, distribution=constant]
+      viewers: users [rate=20000/s, writes=0%, keys=1000000]
+      uploaders -> lb -> api -> blobs
+      api -> db
+      api -> queue -> thumbnailer
+      viewers -> blobs`,
+    formerDesign: `
       uploaders: users [rate=15/s, writes=100%, keys=1000]
       api: service
       blobs: database [workers=12, service-time=50ms]
@@ -141,6 +170,17 @@ export const REQUESTS: readonly Prompt[] = [
     title: 'Design an API gateway',
     blurb: 'A page depends on three services and is as slow as the slowest one.',
     design: `
+      sample 1:250
+      users: users [rate=30000/s, keys=none]
+      lb: balancer
+      gateway: service * 24
+      stock: service [workers=1500, service-time=30ms]
+      prices: service [workers=1500, service-time=30ms]
+      reviews: service [workers=1500, service-time=30ms]
+      users -> lb -> gateway -> stock
+      gateway -> prices
+      gateway -> reviews`,
+    formerDesign: `
       users: users [rate=80/s, keys=none]
       gateway: service [service-time=5ms]
       stock: service [workers=8, service-time=30ms]

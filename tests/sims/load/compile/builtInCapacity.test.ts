@@ -1,4 +1,5 @@
-// No built-in design takes a capacity from a default, so the defaults can change without changing its runs.
+// No built-in design that a stored run can omit takes a capacity from a default, so the defaults can change without
+// changing its runs. Neither does a graded design.
 
 import { expect, test } from 'vitest'
 import { optionsInEffect } from '../../../../sims/load/compile/defaults.ts'
@@ -37,7 +38,10 @@ function listDefaultLimits(design: Design): string[] {
 
 test('lessons and prompts state their capacities', () => {
   const scenarios = [...sim.scenarios, ...moreScenarios].filter(({ id }) => !EXAMPLES.includes(id))
-  for (const scenario of scenarios) expect(listDefaultLimits(designOf(scenario)!), scenario.id).toEqual([])
+  for (const scenario of scenarios) {
+    const omitted = (scenario.revision?.former as Design | undefined) ?? designOf(scenario)!
+    expect(listDefaultLimits(omitted), scenario.id).toEqual([])
+  }
 })
 
 test('questions state their capacities', async () => {
@@ -48,19 +52,16 @@ test('questions state their capacities', async () => {
   }
 })
 
-test.each(Object.entries(CHALLENGES))(
-  '%s states the capacities of its answers and of any submission',
-  async (_, load) => {
-    const { challenge } = await load()
-    const designs = [...challenge.answers, ...challenge.mistakes].map(({ line }) => parse(line))
-    expect(designs.flatMap(listDefaultLimits)).toEqual([])
-
-    const components = designs[0]!.components.map((each) => {
-      const options = Object.entries(each.options).filter(([key]) => !CAPACITY.includes(key))
-      return { ...each, options: Object.fromEntries(options) }
-    })
-    const unsized = { ...designs[0]!, components }
-    expect(listDefaultLimits(unsized)).not.toEqual([])
-    expect(listDefaultLimits(need(submitDesign(challenge, unsized)).design as Design)).toEqual([])
-  },
-)
+test.each(Object.entries(CHALLENGES))('%s states the capacities of any submission', async (_, load) => {
+  const { challenge } = await load()
+  const answer = parse(challenge.answers[0]!.line)
+  // Only a small model fixes a rate limit that the design leaves unset.
+  const fixed = CAPACITY.filter((key) => key !== 'rateLimit' || challenge.sample === undefined)
+  const components = answer.components.map((each) => {
+    const options = Object.entries(each.options).filter(([key]) => !fixed.includes(key))
+    return { ...each, options: Object.fromEntries(options) }
+  })
+  const unsized = { ...answer, components }
+  expect(listDefaultLimits(unsized)).not.toEqual([])
+  expect(listDefaultLimits(need(submitDesign(challenge, unsized)).design as Design)).toEqual([])
+})

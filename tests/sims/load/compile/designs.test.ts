@@ -3,7 +3,9 @@
 import { expect, test } from 'vitest'
 import { designs } from '../../../../sims/load/lessons/prompts.ts'
 import { sim } from '../../../../sims/load/sim.ts'
-import { placeOf } from '../../../../src/document/document.ts'
+import { placeOf, type RunDocument, scenarioOf } from '../../../../src/document/document.ts'
+import { readRun, writeFile, writeLink } from '../../../../src/document/links/link.ts'
+import { stockLink } from '../../../../src/document/links/stockLink.ts'
 import { createWorld } from '../../../../src/engine/world.ts'
 import type { Scenario } from '../../../../src/kit/index.ts'
 import { sentencesOf } from '../../../../src/kit/story/narration.ts'
@@ -70,4 +72,44 @@ const RELEASED = {
 test.each(Object.entries(RELEASED))('%s keeps its released run in grammar 1', (name, fingerprint) => {
   const { scenario } = placeOf({ sim, scenario: designs.find(({ id }) => id === `load/${name}`)! }, {})
   expect(told(sim, scenario, scenario.seed).world.fingerprint()).toBe(fingerprint)
+})
+
+/** Never regenerate these either: the runs of the starting designs before they had a real product's size. */
+const FORMER = {
+  'rate-limiter': '01e411b5f1d4052f',
+  notifications: '30af25e005b2ab77',
+  photos: '3d9e0feab15c8aed',
+  'api-gateway': '83cdfd77902b4813',
+  'job-queue': 'e9a5e444ede5561e',
+  autocomplete: 'a04dc55cd9c22eac',
+  metrics: 'f1b2120f0f574254',
+  video: '961b6dadadce09f8',
+  'home-page': '6fc210ded61b39be',
+  'singleton-job': '3808bc9fb7bfaec3',
+}
+
+const fingerprintOf = ({ document }: { document: RunDocument }) => {
+  const { scenario } = scenarioOf([sim], document)
+  return told(sim, scenario, scenario.seed).world.fingerprint()
+}
+
+test.each(Object.entries(FORMER))('a stored run of %s keeps its former design', async (name, fingerprint) => {
+  const opened = await readRun(`#/load/${name}?grammar=2&dice=2&t=2000ms`, [sim])
+  expect([opened.problem, fingerprintOf(opened)]).toEqual([null, fingerprint])
+})
+
+test('a resized prompt opens today’s design, and each kind of run survives a new link or file', async () => {
+  const id = 'load/photos'
+  const { current, former } = designs.find((each) => each.id === id)!.revision!
+  const designsIn = async (link: string) => {
+    const { document } = await readRun(link, [sim])
+    const copies = [link, await writeLink(document, [sim]), writeFile(document)]
+    return Promise.all(
+      copies.map(async (text) => scenarioOf([sim], (await readRun(text, [sim])).document).scenario.design),
+    )
+  }
+  for (const link of [id, stockLink(id), stockLink(id, '7')])
+    expect(await designsIn(link)).toEqual([current, current, current])
+  for (const query of ['seed=7', 't=1000ms'])
+    expect(await designsIn(`#/${id}?grammar=2&dice=2&${query}`)).toEqual([former, former, former])
 })

@@ -14,7 +14,7 @@ test.each(['orders', 'ride-matching', 'payments', 'chat', 'news-feed'])(
 )
 
 test('a failure names a circuit breaker that was open', async () => {
-  const line = 'users -> page -> core; page -[optional, timeout 150ms, circuit breaker]-> recs'
+  const line = 'users -> lb -> page x30 -> core; page -[optional, timeout 150ms, circuit breaker]-> recs'
   const [failure] = failuresOf(await grade('load/home-page', line))
   expect(failure.explanation).toContain('breaker from page to recs was open')
 })
@@ -22,7 +22,7 @@ test('a failure names a circuit breaker that was open', async () => {
 test('a drill that does not apply is not counted, and does not fail the design', async () => {
   const card = await grade(
     'load/rate-limiter',
-    'users -> lb; scraper -> lb; lb -> api x2 (rate limit 10/s, per user)',
+    'users -> lb; scraper -> lb; lb -> api x8 (rate limit 250/s, per user)',
   )
   expect(card).toMatchObject({ passed: true, summary: '4 of 4 requirements met, 1 not applicable' })
 })

@@ -101,8 +101,8 @@ test('a replica that is fed by change data capture can serve the reads', async (
 test('the scraper takes the same paths as the users', async () => {
   const text = `scraper: users\n${READ}flow trap from scraper { scraper -> other }`
   expect((await submit(text, 'load/rate-limiter')).design.flows).toMatchObject([
-    { from: 'users', options: { rate: 80 } },
-    { from: 'scraper', options: { rate: 10 }, hops: [{ from: 'scraper', to: 'api' }, { to: 'db' }] },
+    { from: 'users', options: { rate: 8000 } },
+    { from: 'scraper', options: { rate: 1000 }, hops: [{ from: 'scraper', to: 'api' }, { to: 'db' }] },
   ])
 })
 
@@ -148,11 +148,11 @@ test.each([
   async (options, failed) => {
     // Only one flow uses each connection to recs, so the other flow's requests must not count as degraded.
     const { design } = boardOf(`design 3
-    users: users; page: service; core: service; recs: service; lb: balancer
+    users: users; entry: balancer; page: service * 30; core: service; recs: service; lb: balancer
     page -> recs [optional=on, ${options}]
     page -> lb [optional=on, timeout=150ms]
-    flow web from users { users -> page -> core; page -> recs }
-    flow app from users { users -> page -> core; page -> lb -> recs }`)
+    flow web from users { users -> entry -> page -> core; page -> recs }
+    flow app from users { users -> entry -> page -> core; page -> lb -> recs }`)
     const card = await requestGrade([runner], { challenge: 'load/home-page', design })
     const drills = card!.requirements.filter(({ id }) => id === 'complete' || id === 'recovery')
     expect(

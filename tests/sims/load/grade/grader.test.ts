@@ -62,10 +62,10 @@ describe('the challenge sets the conditions, and says so', () => {
   })
 
   test('an external component cannot be scaled', async () => {
-    const line = 'users (30 req/s, 100% writes, 1000 keys) -> api -> email:store x4 (8 workers, 100ms)'
+    const line = 'users -> api -> email:store x4 (800 workers, 100ms)'
     const { overrides, cost } = await prepare('load/notifications', line)
     expect([overrides, cost.total]).toEqual([
-      [expect.stringMatching(/^email runs with x1.* instead of x4/)],
+      expect.arrayContaining([expect.stringMatching(/^email runs with x1.* instead of x4/)]),
       10,
     ])
   })

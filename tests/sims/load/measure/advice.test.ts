@@ -12,7 +12,7 @@ const READ_FIRST = { [DECREMENT]: `api -> db.read; ${DECREMENT}` }
 const declare = (text: string) => ({ 'lb: balancer': `lb: balancer; ${text}` })
 
 const NO_COUNTER = {
-  'redis: database [workers=8, service-time=200us]': '',
+  'redis: database [service-time=80us]': '',
   'limiter -> redis [timeout=50ms, optional, shared-limit]': '',
 }
 
@@ -93,8 +93,8 @@ const CASES = [
     'rate-limiter',
     'share a counter',
     NO_COUNTER,
-    { '20/s': '40/s' },
-    { ...NO_COUNTER, 'limiter * 2 [rate-limit=20/s': 'limiter [rate-limit=40/s' },
+    { '2000/s': '4000/s' },
+    { ...NO_COUNTER, 'limiter * 2 [rate-limit=2000/s': 'limiter [rate-limit=4000/s' },
   ],
 ] as const
 

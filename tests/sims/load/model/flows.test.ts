@@ -6,7 +6,7 @@ import { compileDesign } from '../../../../sims/load/compile/compile.ts'
 import { CHALLENGES } from '../../../../sims/load/grade/challenges/index.ts'
 import { FLOWS } from '../../../../sims/load/grade/prompts/flows.ts'
 import type { Command, Plan } from '../../../../src/kit/index.ts'
-import { type Fault, modelOf, run } from '../compile/running.ts'
+import { type Fault, run } from '../compile/running.ts'
 
 /** The starting design, then the model answers and the mistakes with these titles. */
 async function findLines(id: string, ...titles: string[]): Promise<string[]> {
@@ -41,33 +41,26 @@ test('job-queue: a job that outlasts its visibility timeout runs twice, and with
 
 test('autocomplete: one hung shard fails every uncached request, unless partial results are accepted', async () => {
   const [start, cached] = await findLines('autocomplete', 'Partial results behind a cache')
-  const hang: Fault = [0.001, pause('trie-c')]
-  expect(measure(start, 3, hang).succeeded).toBe(0)
-  const partial = measure(cached!.replace('users -> cdn', 'users -> lb').replace(/^cdn.*/gm, ''), 3, hang)
+  const hang = (replicas: number) =>
+    Array.from({ length: replicas }, (_, i): Fault => [0.001, pause(`trie-c${i + 1}`)])
+  expect(measure(start, 3, ...hang(3)).succeeded).toBe(0)
+  const partial = measure(
+    cached!.replace('users -> cdn', 'users -> lb').replace(/^cdn.*/gm, ''),
+    3,
+    ...hang(4),
+  )
   expect(partial.failed).toBe(0)
   expect(partial.p50Ms).toBeGreaterThan(100)
-  expect(measure(cached, 3, hang).p50Ms).toBeLessThan(10)
+  expect(measure(cached, 3, ...hang(4)).p50Ms).toBeLessThan(10)
 })
 
 test('metrics: a burst is rejected without a buffer, and only delayed with a log', async () => {
   const [start, logged] = await findLines('metrics', 'One log with two consumer groups')
-  const burst: Fault = [6, setTraffic('hosts', { rate: 300 })]
+  const burst: Fault = [6, setTraffic('hosts', { rate: 250_000 })]
   expect(measure(start, 9, burst).failed).toBeGreaterThan(100)
   const { failed, lostWrites, details } = measure(logged, 9, burst)
   expect([failed, lostWrites]).toEqual([0, 0])
   expect(details.backlog).toBeGreaterThan(100)
-})
-
-test('metrics: the slice of a full-size design behaves like the model answer', async () => {
-  const [, small] = await findLines('metrics', 'One log with two consumer groups')
-  const full = `hosts:users (6000 req/s, 100% writes, 1M keys) -> ingest x100 (4 workers, 2ms) -> kafka (1200 partitions, session timeout 3s)
-kafka -> writer x200 (4 workers, 2ms) -> series:store (100 shards, 4 workers, 20ms)
-kafka -> alerts x200 (4 workers, 2ms)
-slice 1:100`
-  expect(modelOf(full).slice!.label).toBe('1:100 slice: simulating 60 of 6,000 req/s')
-  const [a, b] = [measure(small, 3), measure(full, 3)]
-  expect([b.requests, b.failed]).toEqual([a.requests, 0])
-  expect(b.p50Ms! / a.p50Ms!).toBeCloseTo(1, 1)
 })
 
 test('orders: reserving first never charges without stock, and a retry with the same key charges once', () => {

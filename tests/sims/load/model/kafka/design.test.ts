@@ -80,7 +80,7 @@ test('consumers start without a rebalance that repeats records', () => {
 
 test('a textbook design passes on brokers', async () => {
   const design = imported(
-    'users -> lb -> api x2 -> kafka (24 partitions, session timeout 2s) -> sender x2 (idempotency keys) -> email:store',
+    'users -> lb -> api x10 -> kafka (800 partitions, session timeout 2s) -> sender x4 (idempotency keys) -> email:store',
   )
   const scorecard = (await requestGrade([runner], { challenge: 'load/notifications', design }))!
   expect([scorecard.passed, failuresOf(scorecard)]).toEqual([true, []])
