@@ -157,11 +157,7 @@ export function detailMetrics({ details, outcome }: MeasuredOutcome): readonly M
 }
 
 /** Makes the metric of one of the outcome's counts say whether it is that of a sample, or an estimate. */
-export function markSampled(
-  metric: Metric,
-  id: string,
-  { estimates }: Pick<RunOutcome, 'estimates'>,
-): Metric {
+function markSampled(metric: Metric, id: string, { estimates }: Pick<RunOutcome, 'estimates'>): Metric {
   if (estimates === undefined) return metric
   const estimate = estimates[id]
   return estimate === undefined ? { ...metric, isEstimate: true } : { ...metric, estimate }
