@@ -57,21 +57,21 @@ async function expectToReplay(lab: Lab): Promise<void> {
 }
 
 test('a sampled run with a slider move, a fault and a live change replays from its link and run file', async () => {
-  const lab = await run(large())
+  const lab = await run(`sample 1:10000\n${large()}`)
   expect(loadOf(lab)).toMatchObject({ value: 1_000_000, max: 10_000_000 })
   await lab.setLoad(3_000_000)
   await playFor(lab, 0.1)
   const crash = await findItem(lab, 'api1', 'crash')
   await lab.inject(crash.command)
   await playFor(lab, 0.1)
-  await lab.setDesign(designOf(large(900)), { isLive: true })
+  await lab.setDesign(designOf(`sample 1:10000\n${large(900)}`), { isLive: true })
   await lab.inject({ kind: 'crash', node: 'api2' })
   const { frame } = await playFor(lab, 0.1)
   expect([frame.atUs, loadOf(lab).value]).toEqual([1.3 * S, 3_000_000])
   expect([crash.title, ...titlesOf(lab)]).toEqual(
     ['80 of 800', '3,000,000', '80 of 800', '900', '90 of 900'].map((part) => expect.stringContaining(part)),
   )
-  expect(await readPlans(lab)).toEqual({ sample: 1_000, simulatedPerS: 3_000 })
+  expect(await readPlans(lab)).toEqual({ sample: 10_000, simulatedPerS: 300 })
   await expectToReplay(lab)
 })
 
