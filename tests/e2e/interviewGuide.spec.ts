@@ -122,7 +122,7 @@ test('the audience follows reveals and follow-ups, but never sees what to expect
     'What to expect',
     GRADING,
   )
-  expect(JSON.stringify((await labState(page)).run.interventions)).toContain('400 req/s')
+  expect(JSON.stringify((await labState(page)).run.interventions)).toContain('10,000 req/s')
   await expect(page.getByText('This design fails even before that.')).toBeVisible()
   await expect(audience.getByRole('region', { name: 'Follow-up' })).toContainText(
     /Result: \d+ double assignments/,

@@ -34,7 +34,7 @@ test('a short interview survives a reload, and its debrief opens from a link and
   await ask(page, 'do clients retry')
   expect(await findings(page)).toEqual([])
   await button(page, 'Next: estimate the load').click()
-  await page.getByRole('textbox', { name: /^Average load/ }).fill('35')
+  await page.getByRole('textbox', { name: /^Average load/ }).fill('3500')
   await page.getByRole('textbox', { name: /^Storage/ }).fill('lots')
   await button(page, 'Next: draw the design').click()
   await expect(page.getByRole('textbox', { name: /^Storage/ })).toBeFocused()
@@ -47,7 +47,7 @@ test('a short interview survives a reload, and its debrief opens from a link and
   await expect(button(page, /^(Grade|Hand in|Show hint.*|Answers and.*)$/)).toHaveCount(0)
   const draft = await designOf(page)
   await component(page, 'api').click()
-  await field(page, 'Servers').fill('2')
+  await field(page, 'Servers').fill('6')
   await page.keyboard.press('Enter')
   await expect.poll(() => designOf(page)).not.toBe(draft)
   const design = await designOf(page)
@@ -80,8 +80,8 @@ test('a short interview survives a reload, and its debrief opens from a link and
   const expectDebrief = async (shown: Page) => {
     await expect(region(shown, 'Requirements')).toContainText('1 of 7')
     await expect(region(shown, 'Requirements')).toContainText('Asked after a prompt')
-    await expect(region(shown, 'Estimates')).toContainText('Estimate: 35. Real: 40')
-    await expect(region(shown, 'Estimates')).toContainText('1 of 4')
+    await expect(region(shown, 'Estimates')).toContainText('Estimate: 3,500. Real: 3,000')
+    await expect(region(shown, 'Estimates')).toContainText('1 of 5')
     await expect(region(shown, 'Predictions')).toContainText('1 of 3 correct', GRADING)
     await expect(region(shown, 'Scorecard')).toContainText(/\d+ .*oversold/, GRADING)
     await expect(region(shown, 'Wrap-up')).toContainText('atomic')
@@ -102,7 +102,7 @@ test('a short interview survives a reload, and its debrief opens from a link and
   await page.reload()
   await expect(region(page, 'Documents').getByRole('listitem')).toHaveCount(1)
   await page.getByRole('link', { name: /^Mock interview/ }).click()
-  await expect(region(page, 'Estimates')).toContainText('Estimate: 35.')
+  await expect(region(page, 'Estimates')).toContainText('Estimate: 3,500.')
   await expectDebrief(page)
   expect(await readLog(page)).toMatchObject([
     { kind: 'mock', missed: expect.arrayContaining(['isolation/lost-update']) },

@@ -47,7 +47,7 @@ export function describeFanOut(run: Run, atUs: number): string | null {
   const done = posts.reduce((sum, post) => sum + countFeedsReached(post, atUs), 0)
   const needed = posts.length * NETWORK.users
   if (done === 0 || done === needed) return null
-  return `Pushing a celebrity post takes ${formatThousands(NETWORK.users)} writes, one per follower: ${pluralize(posts.length, 'post')} needed ${formatThousands(needed)}, and ${formatThousands(done)} were done.`
+  return `Pushing a celebrity post takes ${formatThousands(NETWORK.users)} writes, one per follower: ${pluralize(posts.length, 'simulated post')} needed ${formatThousands(needed)}, and ${formatThousands(done)} were done.`
 }
 
 /** Null unless feeds are assembled from every followee's list. */

@@ -30,13 +30,15 @@ function reportMoment(drilled: Span, summary: string, atUs: number): Finding {
   const span = { ...drilled, samples, to, strikes: drilled.strikes.filter((each) => each.atUs < atUs) }
   const { lostWrites } = to.counts
   const { nodes, truth } = span.run
+  const losses = findLosses(auditLedger(truth.ledger.entries, nodes), nodes).incidents
   const backlog = to.oldest && to.atUs - to.oldest.atUs >= STALLED_US ? observeBacklog(span, to) : null
   return withFaults(
     span,
     [
       summary,
       lostWrites > 0 && `By then, the system had lost ${pluralize(lostWrites, 'acknowledged write')}.`,
-      lostWrites > 0 && findLosses(auditLedger(truth.ledger.entries, nodes), nodes).incidents.explanation,
+      // The loss may be more recent than the latest sample.
+      losses.first !== null && losses.first.atUs <= atUs && losses.explanation,
       ...(backlog ? [...backlog.facts, describeFanOut(span.run, atUs)] : []),
     ],
     backlog?.component,

@@ -88,16 +88,23 @@ test('an estimate counts within a factor of two, on either side', () => {
     parseEstimate('1.2 TB', 'GB'),
     parseEstimate('1.2k req/s', 'req/s'),
     parseEstimate('80 qps', 'req/s'),
-  ]).toEqual([1200, 1200, 80])
+    parseEstimate('6 servers', 'servers'),
+  ]).toEqual([1200, 1200, 80, 6])
   const isClose = (average: string) =>
     compareEstimate(guide.estimates[0]!, { ...fresh, estimates: { average } }).isClose
-  expect(['19', '20', '80', '81', ''].map(isClose)).toEqual([false, true, true, false, false])
+  expect(['1499', '1.5k', '6k', '6001', ''].map(isClose)).toEqual([false, true, true, false, false])
 })
 
 test('the real figures follow from the graded workload', async () => {
   const { estimates } = (await briefOf('load/short-codes')).guide!
   const real = Object.fromEntries(estimates.map(({ id, real }) => [id, real]))
-  expect(real).toEqual({ average: 40 + 60, peak: 5 * 40 + 60, storage: 1261, capacity: 800 })
+  expect(real).toEqual({
+    average: 3_000 + 9_000,
+    peak: 5 * 3_000 + 9_000,
+    storage: 94_608,
+    capacity: 20_000,
+    servers: 18,
+  })
 })
 
 test.each(GUIDED_CHALLENGES)('every miss in %s leads to a lesson of the course', async (id) => {

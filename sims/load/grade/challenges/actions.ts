@@ -5,7 +5,6 @@ import { actionOf } from '../../../../src/design/operations.ts'
 import { S } from '../../../../src/kit/util/time.ts'
 import { designText, parseBuiltIn } from '../../compile/builtIn.ts'
 import type { Challenge, Drill, FixedFlow, Limit, Requirement } from '../challenge.ts'
-import { SERVERS } from '../prompts/actions.ts'
 import type { Prompt } from '../prompts/prompt.ts'
 
 function listFixedFlows({ design }: Prompt): FixedFlow[] {
@@ -23,15 +22,24 @@ function listFixedFlows({ design }: Prompt): FixedFlow[] {
 /** The drills are far shorter than the default timers of queues and logs. */
 export function conditionsOf(
   prompt: Prompt,
-): Pick<Challenge, 'flows' | 'workload' | 'servers' | 'sessionUs' | 'visibilityUs'> {
+): Pick<Challenge, 'flows' | 'workload' | 'sample' | 'sessionUs' | 'visibilityUs'> {
   const flows = listFixedFlows(prompt)
+  const { sample } = parseBuiltIn(prompt.design)
   return {
     flows,
     workload: `users: users [rate=${flows.reduce((sum, { rate }) => sum + rate, 0)}/s, keys=none]`,
-    servers: SERVERS,
+    ...(sample && { sample }),
     sessionUs: 2 * S,
     visibilityUs: 2 * S,
   }
+}
+
+/**
+ * A sampled server needs dozens of requests to notice that its load has changed, which takes seconds at these rates. A
+ * drill that tests capacity therefore runs at its peak from the start.
+ */
+export function peak(text: string, factor: number, seconds: number, action?: ActionId): Drill {
+  return { text, warmupS: 0, seconds, faults: [{ kind: 'traffic', factor, ...(action && { action }) }] }
 }
 
 export const LOST_RESPONSES: Drill = {
@@ -102,18 +110,17 @@ export function failover(action: ActionId): Drill {
   }
 }
 
-export const SECOND_SERVER_HINT =
-  'One server is a single point of failure. Give api two, behind a load balancer.'
+export const describeScaleOut = (load: string, servers: number): string =>
+  `A server handles 2,000 req/s, and should stay under 70% of that. For ${load}, give api ${servers} servers, behind a load balancer.`
 
 export const SEMI_SYNC = 'replication=semi-sync, replicas=2'
 export const ASYNC = 'replication=async, replicas=2'
 export const RAFT = 'replication=raft'
 
-export const service = (name: string, count = 2): string => `${name}: service * ${count} [${SERVERS.service}]`
-export const database = (options: string, name = 'db'): string =>
-  `${name}: database [${[SERVERS.store, options].filter(Boolean).join(', ')}]`
+export const service = (name: string, count: number): string => `${name}: service * ${count}`
+export const database = (options: string, name = 'db'): string => `${name}: database [${options}]`
 
-/** Design text with a balancer, an API and retrying clients. Each of `paths` continues a flow from "users -> lb -> ". */
+/** Design text with a balancer in front of `api`, and retrying clients. Each of `paths` continues a flow from "users -> lb -> ". */
 export function behindBalancer(
   prompt: Prompt,
   declarations: readonly string[],
@@ -123,10 +130,11 @@ export function behindBalancer(
     ({ name, action, rate, keys }, i) =>
       `flow ${JSON.stringify(name)} from users [rate=${rate}/s, ${keys ? `keys=${keys}, ` : ''}action=${action}] { users -> lb -> ${paths[i]} }`,
   )
+  const { sample } = parseBuiltIn(prompt.design)
   return designText(`
+    ${sample ? `sample 1:${sample}` : ''}
     users: users
     lb: balancer
-    ${service('api')}
     ${declarations.join('\n')}
     users -> lb [timeout=600ms, retries=2] -> api [timeout=550ms]
     ${flows.join('\n')}`)

@@ -9,15 +9,17 @@ import {
   behindBalancer,
   conditionsOf,
   database,
+  describeScaleOut,
   failover,
-  SECOND_SERVER_HINT,
   SEMI_SYNC,
   service,
 } from './actions.ts'
 import { SERVER_CRASH } from './drills.ts'
 
-const design = (path: string, ...more: string[]): string =>
-  behindBalancer(CHARGES, [database(SEMI_SYNC), PROVIDER, ...more], [path])
+const API_SERVERS = 3
+const INTENT_FIRST = 'api -> db.insert; api -> provider.insert; api -> db.write'
+const design = (path: string, more: readonly string[] = [], servers = API_SERVERS): string =>
+  behindBalancer(CHARGES, [service('api', servers), database(SEMI_SYNC), PROVIDER, ...more], [path])
 const ONCE: readonly Limit[] = [
   { metric: 'doubleCharges', max: 0 },
   { metric: 'missingCharges', max: 0 },
@@ -26,7 +28,7 @@ const provider = { target: { name: 'provider' }, isWhole: true } as const
 
 export const challenge: Challenge = {
   ...conditionsOf(CHARGES),
-  task: `Charge cards through an external provider. Every confirmed payment must be charged exactly once, within ${GRACE_US / S} s, and then be marked as charged. Your database must know of every charge, confirmed or not.`,
+  task: `100 million daily customers make 3,000 payments per second. Charge their cards through an external provider. Every confirmed payment must be charged exactly once, within ${GRACE_US / S} s, and then be marked as charged. Your database must know of every charge, confirmed or not.`,
   givens: [
     {
       declaration: PROVIDER,
@@ -126,7 +128,7 @@ export const challenge: Challenge = {
     'Your own database cannot make that retry safe. Send the provider an idempotency key: change the charge to an insert.',
     'An outage between the charge and its record leaves a charge that you know nothing of. Insert a “pending” row into db first, and keep the last write.',
     'A record of a payment must survive the loss of the primary. Make db semi-sync.',
-    SECOND_SERVER_HINT,
+    describeScaleOut('3,000 req/s', API_SERVERS),
   ],
   notSimulated: [
     'Declined cards, refunds and webhooks',
@@ -136,16 +138,15 @@ export const challenge: Challenge = {
   answers: [
     {
       title: 'Record the intent, then charge with a key',
-      line: design('api -> db.insert; api -> provider.insert; api -> db.write'),
+      line: design(INTENT_FIRST),
       why: 'The last write marks the payment as charged. All three steps are safe to repeat, so a retry simply runs them again.',
     },
     {
       title: 'An outbox, and a worker that charges with a key',
-      line: design(
-        'api -> db.insert ~> intents -> charger -> provider.insert; charger -> db.write',
+      line: design('api -> db.insert ~> intents -> charger -> provider.insert; charger -> db.write', [
         'intents: queue [visibility-timeout=2s]',
-        service('charger'),
-      ),
+        service('charger', 4),
+      ]),
       why: 'Change data capture delivers each stored intent at least once, and the key makes that exactly one charge. Payments are accepted while the provider is down.',
     },
   ],
@@ -170,6 +171,13 @@ export const challenge: Challenge = {
       why: 'While the database is down, cards are charged without a trace.',
       fails: ['record'],
       metric: 'unrecordedCharges',
+    },
+    {
+      title: 'No spare server',
+      line: design(INTENT_FIRST, [], 2),
+      why: 'Two servers carry 3,000 req/s, but the one that survives a crash handles only 2,000.',
+      fails: ['server'],
+      metric: 'errorRate',
     },
   ],
 }

@@ -10,21 +10,25 @@ import {
   claimDrills,
   conditionsOf,
   database,
+  describeScaleOut,
   failover,
   LOST_RESPONSES,
   NO_LOST_RECORDS,
+  peak,
   RAFT,
-  SECOND_SERVER_HINT,
   SEMI_SYNC,
   service,
 } from './actions.ts'
 import { SERVER_CRASH } from './drills.ts'
 
-const direct = (store: string, path: string): string => behindBalancer(DISPATCH, [database(store)], [path])
+const API_SERVERS = 3
+const conditions = conditionsOf(DISPATCH)
+const direct = (store: string, path: string): string =>
+  behindBalancer(DISPATCH, [service('api', API_SERVERS), database(store)], [path])
 const queued = (kind: string): string =>
   behindBalancer(
     DISPATCH,
-    [`requests: ${kind}`, service('matcher'), database(SEMI_SYNC), PUSH],
+    [service('api', API_SERVERS), `requests: ${kind}`, service('matcher', 3), database(SEMI_SYNC), PUSH],
     ['api -> requests.publish -> matcher -> db.read; matcher -> db.write; matcher -> push'],
   )
 const EXCLUSIVE: readonly Limit[] = [
@@ -33,8 +37,8 @@ const EXCLUSIVE: readonly Limit[] = [
 ]
 
 export const challenge: Challenge = {
-  ...conditionsOf(DISPATCH),
-  task: `Each rider asks for the nearest driver. ${S / DRIVERS.everyUs} drivers come free per second, and maps show each for ${(DRIVERS.shown * DRIVERS.everyUs) / S} s, taken or not. Give every requested driver to exactly one rider, and decline the others.`,
+  ...conditions,
+  task: `40 million daily riders send 2,000 ride requests per second, and 4,000 at peak. Each asks for the nearest driver. ${(conditions.sample! * S) / DRIVERS.everyUs} drivers come free per second, and maps show each for ${(DRIVERS.shown * DRIVERS.everyUs) / S} s, taken or not. Give every requested driver to exactly one rider, and decline the others.`,
   givens: [
     {
       declaration: PUSH,
@@ -48,11 +52,7 @@ export const challenge: Challenge = {
       id: 'race',
       title: 'Concurrent riders',
       goal: 'Assign each driver once at twice the traffic',
-      drill: {
-        text: 'A concert ends, and requests double.',
-        seconds: 4,
-        faults: [{ kind: 'traffic', factor: 2, atS: 2 }],
-      },
+      drill: peak('A concert ends, and requests double.', 2, 4),
       limits: [...EXCLUSIVE, { metric: 'unanswered', max: 0.02 }],
     },
     {
@@ -83,7 +83,7 @@ export const challenge: Challenge = {
     'Two riders can both read that a driver is free. In the Request flow, change the Write to an insert, which fails if the driver’s row exists.',
     'A rider whose response is lost must ask again, and then finds their own row. Give the users’ call retries.',
     'A lock is only as durable as the database that holds it. Make db semi-sync.',
-    SECOND_SERVER_HINT,
+    describeScaleOut('the peak of 4,000 req/s', API_SERVERS),
   ],
   notSimulated: [
     'Location updates and the geospatial search',
@@ -99,8 +99,8 @@ export const challenge: Challenge = {
     },
     {
       title: 'A log keyed by driver',
-      line: queued('log [partitions=12, session-timeout=2s]'),
-      why: 'One consumer owns each driver’s partition, so its read and write cannot interleave with another’s. A paused consumer that wakes up after a rebalance would still need fencing.',
+      line: queued('log [partitions=300, session-timeout=2s]'),
+      why: 'One consumer owns each driver’s partition, so its read and write cannot interleave with another’s. A partition takes one request at a time, so the peak needs hundreds of them. A paused consumer that wakes up after a rebalance would still need fencing.',
     },
   ],
   mistakes: [
@@ -124,6 +124,13 @@ export const challenge: Challenge = {
       why: 'The failover loses locks that riders were told they hold.',
       fails: ['failover'],
       metric: 'doubleAssignments',
+    },
+    {
+      title: 'Too few partitions',
+      line: queued('log [partitions=12, session-timeout=2s]'),
+      why: 'A request takes about 40 ms, so twelve partitions handle 300 req/s of the 2,000.',
+      fails: ['race', 'retry', 'server', 'failover', 'repeat'],
+      metric: 'unanswered',
     },
   ],
 }

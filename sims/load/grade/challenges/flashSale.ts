@@ -10,16 +10,21 @@ import {
   claimDrills,
   conditionsOf,
   database,
+  describeScaleOut,
   failover,
   LOST_RESPONSES,
   NO_LOST_RECORDS,
+  peak,
   RAFT,
-  SECOND_SERVER_HINT,
   SEMI_SYNC,
+  service,
 } from './actions.ts'
 import { SERVER_CRASH } from './drills.ts'
 
-const design = (store: string, path: string): string => behindBalancer(FLASH_SALE, [database(store)], [path])
+const API_SERVERS = 5
+const conditions = conditionsOf(FLASH_SALE)
+const design = (store: string, path: string, servers = API_SERVERS): string =>
+  behindBalancer(FLASH_SALE, [service('api', servers), database(store)], [path])
 const DECREMENT = 'api -> db.increment [by=-1, min=0]'
 const EXACT: readonly Limit[] = [
   { metric: 'oversold', max: 0 },
@@ -27,8 +32,8 @@ const EXACT: readonly Limit[] = [
 ]
 
 export const challenge: Challenge = {
-  ...conditionsOf(FLASH_SALE),
-  task: `Every ${SALE.everyUs / S} s, ${SALE.items} new items go on sale with ${SALE.stock} units each, and buyers outnumber the units two to one. Never confirm more purchases than there are units, and never say “sold out” while a unit is left.`,
+  ...conditions,
+  task: `A marketplace with 200 million daily users gets 3,000 purchase requests per second, and 6,000 at peak. Every ${SALE.everyUs / S} s, ${SALE.items * conditions.sample!} new items go on sale with ${SALE.stock} units each, and buyers outnumber the units two to one. Never confirm more purchases than there are units, and never say “sold out” while a unit is left.`,
   givens: [
     {
       declaration: PUSH,
@@ -42,12 +47,8 @@ export const challenge: Challenge = {
       id: 'race',
       title: 'Concurrent buyers',
       goal: 'Sell exactly the stock at twice the traffic',
-      drill: {
-        text: 'Traffic doubles as a sale opens.',
-        seconds: 4,
-        faults: [{ kind: 'traffic', factor: 2, atS: 2 }],
-      },
-      limits: [...EXACT, { metric: 'unanswered', max: 0.05 }],
+      drill: peak('Traffic doubles as a sale opens.', 2, 4),
+      limits: [...EXACT, { metric: 'unanswered', max: 0.03 }],
     },
     {
       id: 'retry',
@@ -78,19 +79,20 @@ export const challenge: Challenge = {
     'A buyer whose response is lost must retry, and must not take a second unit. Give the users’ call retries, and db idempotency keys.',
     'A retry that reads an empty stock is told “sold out”, although it has a unit. Remove the Read.',
     'An async primary confirms a sale before any replica knows of it. Make db semi-sync.',
-    SECOND_SERVER_HINT,
+    describeScaleOut('the peak of 6,000 req/s', API_SERVERS),
   ],
   notSimulated: [
     'Payment, carts and reservations that expire',
     'Transactions across rows, and row locks',
     'A spike of thousands of buyers per item, which would need a gate or a queue',
+    `Sharding by item. The sample is all buyers of ${SALE.items} items at a time, which cannot spread evenly over shards`,
     'Bots and fairness between buyers',
   ],
   answers: [
     {
       title: 'Bounded decrement on a semi-sync primary',
       line: design(`${SEMI_SYNC}, idempotency-keys`, DECREMENT),
-      why: 'The database checks and changes the stock in one step, recognizes retries, and confirms only what a replica has.',
+      why: 'The database checks and changes the stock in one step, recognizes retries, and confirms only what a replica has. At one operation per buyer, the peak uses 30% of the primary.',
     },
     {
       title: 'Optimistic concurrency on Raft',
@@ -119,6 +121,13 @@ export const challenge: Challenge = {
       why: 'The new primary lacks the last sales, and sells those units again.',
       fails: ['failover'],
       metric: 'oversold',
+    },
+    {
+      title: 'Sized for the average',
+      line: design(`${SEMI_SYNC}, idempotency-keys`, DECREMENT, 2),
+      why: 'Two servers handle 4,000 req/s, and the peak is 6,000.',
+      fails: ['race', 'server'],
+      metric: 'unanswered',
     },
   ],
 }

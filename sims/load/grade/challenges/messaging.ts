@@ -3,7 +3,7 @@
 import { S } from '../../../../src/kit/util/time.ts'
 import { GRACE_US } from '../../model/actions/population.ts'
 import type { Challenge, Limit } from '../challenge.ts'
-import { MESSAGING, PUSH } from '../prompts/actions.ts'
+import { MESSAGING, PUSH, SMALL_SERVERS } from '../prompts/actions.ts'
 import {
   BROKER_LOSS,
   behindBalancer,
@@ -11,20 +11,21 @@ import {
   conditionsOf,
   database,
   failover,
-  SECOND_SERVER_HINT,
   SEMI_SYNC,
-  service,
 } from './actions.ts'
 
 const LOG = 'kafka [session-timeout=2s]'
 const QUEUE = 'queue [visibility-timeout=2s]'
 const STORE = 'api -> db.insert'
 
+const smallService = (name: string): string => `${name}: service * 2 [${SMALL_SERVERS.service}]`
+
 function design(kind: string, store: string, presence = 'db', ttl = ' [ttl=3s]'): string {
   const parts = [
-    database(SEMI_SYNC),
+    smallService('api'),
+    database(`${SMALL_SERVERS.store}, ${SEMI_SYNC}`),
     `outbox: ${kind}`,
-    service('deliver'),
+    smallService('deliver'),
     PUSH,
     ...(presence === 'db' ? [] : [`${presence}: redis`]),
   ]
@@ -40,6 +41,7 @@ const DELIVERED: Limit = { metric: 'undeliveredMessages', max: 0 }
 
 export const challenge: Challenge = {
   ...conditionsOf(MESSAGING),
+  servers: SMALL_SERVERS,
   task: `Deliver every acknowledged message within ${GRACE_US / S} s. In its conversation, it must be displayed after all messages that were acknowledged before it was sent. Online users send a heartbeat about once a second, and vanish without signing off. Their status must be right within ${GRACE_US / S} s.`,
   givens: [
     {
@@ -125,7 +127,7 @@ export const challenge: Challenge = {
     'The consumers of a queue work in parallel, so a later message can overtake an earlier one. Change the queue to a log, which is keyed by conversation.',
     'A client that loses its connection cannot say so. Give the heartbeat’s write a TTL of three heartbeats.',
     'An acknowledged message must survive the loss of the primary. Make db semi-sync.',
-    SECOND_SERVER_HINT,
+    'One server is a single point of failure. Give api two, behind a load balancer.',
     'When a consumer crashes, another must take over its partitions. Give deliver two servers.',
   ],
   notSimulated: [

@@ -1,23 +1,35 @@
 // Interview prompts whose flows have actions. Each starts from the obvious design, which breaks the invariant. Its flows
-// are also the traffic of its challenge.
+// are also the traffic of its challenge, and its sample is that of the challenge: a few dozen requests per second, which
+// is what the populations of the actions are sized for.
 
 import type { Prompt } from './prompt.ts'
 
-export const SERVERS = { service: 'workers=8, service-time=10ms', store: 'workers=4, service-time=5ms' }
+export const SMALL_SERVERS = { service: 'workers=8, service-time=10ms', store: 'workers=4, service-time=5ms' }
 export const PUSH = 'push: service [workers=1000, service-time=15ms, managed, notifies-users]'
-export const PROVIDER = 'provider: database [workers=1000, service-time=30ms, managed, charges-cards]'
+export const PROVIDER = 'provider: database [workers=10000, service-time=30ms, managed, charges-cards]'
 
-const API_AND_DATABASE = `
+const SMALL_API_AND_DATABASE = `
   users: users
-  api: service [${SERVERS.service}]
-  db: database [${SERVERS.store}]`
+  api: service [${SMALL_SERVERS.service}]
+  db: database [${SMALL_SERVERS.store}]`
+
+/** Enough servers for the average load, but not for the drills. */
+const startWith = (apiServers: number, sample: number): string => `
+  sample 1:${sample}
+  users: users
+  api: service * ${apiServers}
+  db: database`
 
 export const FLASH_SALE: Prompt = {
   id: 'flash-sale',
   title: 'Design a flash sale',
   blurb: 'More buyers than units, all at once. Never oversell.',
   design: `
-    ${API_AND_DATABASE}
+    ${startWith(2, 75)}
+    ${PUSH}
+    flow Buy from users [rate=3000/s, action=buy] { users -> api -> db.read; api -> db.write }`,
+  formerDesign: `
+    ${SMALL_API_AND_DATABASE}
     ${PUSH}
     flow Buy from users [rate=40/s, action=buy] { users -> api -> db.read; api -> db.write }`,
 }
@@ -27,7 +39,11 @@ export const DISPATCH: Prompt = {
   title: 'Design ride dispatch',
   blurb: 'Several riders see the same free driver. Only one may get the ride.',
   design: `
-    ${API_AND_DATABASE}
+    ${startWith(2, 50)}
+    ${PUSH}
+    flow Request from users [rate=2000/s, action=request-ride] { users -> api -> db.read; api -> db.write }`,
+  formerDesign: `
+    ${SMALL_API_AND_DATABASE}
     ${PUSH}
     flow Request from users [rate=40/s, action=request-ride] { users -> api -> db.read; api -> db.write }`,
 }
@@ -37,7 +53,11 @@ export const SHORT_CODES: Prompt = {
   title: 'Design a URL shortener',
   blurb: 'Random codes, ranges or Snowflake ids: every code must lead to its own URL.',
   design: `
-    ${API_AND_DATABASE}
+    ${startWith(8, 100)}
+    flow Shorten from users [rate=3000/s, action=shorten] { users -> api.id -> db.write }
+    flow Resolve from users [rate=9000/s, action=resolve] { users -> api -> db.read }`,
+  formerDesign: `
+    ${SMALL_API_AND_DATABASE}
     flow Shorten from users [rate=40/s, action=shorten] { users -> api.id -> db.write }
     flow Resolve from users [rate=60/s, action=resolve] { users -> api -> db.read }`,
 }
@@ -47,9 +67,9 @@ export const MESSAGING: Prompt = {
   title: 'Design a chat system',
   blurb: 'Show every conversation in order, and who is really online.',
   design: `
-    ${API_AND_DATABASE}
+    ${SMALL_API_AND_DATABASE}
     queue: queue [visibility-timeout=2s]
-    deliver: service [${SERVERS.service}]
+    deliver: service [${SMALL_SERVERS.service}]
     ${PUSH}
     flow Send from users [rate=40/s, keys=10, action=send-message] {
       users -> api -> db.write
@@ -64,8 +84,12 @@ export const CHARGES: Prompt = {
   title: 'Design a payment system',
   blurb: 'Charge each card exactly once, through a provider whose responses get lost.',
   design: `
-    ${API_AND_DATABASE}
+    ${startWith(2, 100)}
     ${PROVIDER}
+    flow Pay from users [rate=3000/s, action=pay] { users -> api -> provider.write; api -> db.write }`,
+  formerDesign: `
+    ${SMALL_API_AND_DATABASE}
+    provider: database [workers=1000, service-time=30ms, managed, charges-cards]
     flow Pay from users [rate=30/s, action=pay] { users -> api -> provider.write; api -> db.write }`,
 }
 
@@ -74,7 +98,12 @@ export const TIMELINES: Prompt = {
   title: 'Design a news feed',
   blurb: 'Serve fresh feeds, even when a celebrity posts.',
   design: `
-    ${API_AND_DATABASE}
+    ${startWith(4, 100)}
+    flow Post from users [rate=200/s, action=post] { users -> api -> db.append }
+    flow "Celebrity post" from users [rate=100/s, action=celebrity-post] { users -> api -> db.append }
+    flow "Read feed" from users [rate=5000/s, action=read-feed] { users -> api -> db.read }`,
+  formerDesign: `
+    ${SMALL_API_AND_DATABASE}
     flow Post from users [rate=2/s, action=post] { users -> api -> db.append }
     flow "Celebrity post" from users [rate=1/s, action=celebrity-post] { users -> api -> db.append }
     flow "Read feed" from users [rate=50/s, action=read-feed] { users -> api -> db.read }`,

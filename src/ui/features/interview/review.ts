@@ -24,7 +24,7 @@ export function parseEstimate(typed: string, unit: string): number | null {
   const factor =
     unit === 'GB'
       ? (GIGABYTES[suffix] ?? MULTIPLIERS[suffix])
-      : MULTIPLIERS[suffix.replace(/(req|ops)?\/s$|[rq]ps$/, '')]
+      : MULTIPLIERS[suffix.replace(/(req|ops)?\/s$|[rq]ps$|servers?$/, '')]
   const value = Number(digits) * factor!
   return value > 0 && Number.isFinite(value) ? value : null
 }

@@ -86,6 +86,11 @@ const FORMER = {
   video: '961b6dadadce09f8',
   'home-page': '6fc210ded61b39be',
   'singleton-job': '3808bc9fb7bfaec3',
+  'flash-sale': '0c8c5280a7fe670e',
+  'short-codes': '9affe2f07c655a5c',
+  timelines: '6a14c06a525eab95',
+  dispatch: 'd6f82423b9ea4d44',
+  charges: '6789d6e95a2ab0ad',
 }
 
 const fingerprintOf = ({ document }: { document: RunDocument }) => {

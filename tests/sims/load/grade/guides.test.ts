@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { requestFollowUp } from '../../../../src/lab/tools/pool/requestGrade.ts'
 import { computeRevealCode, redactBrief } from '../../../../src/ui/features/challenge/reveal.ts'
-import { IS_NIGHTLY } from '../../../effort.ts'
+import { IS_NIGHTLY, someCases } from '../../../effort.ts'
 import { briefOf, runner } from './grading.ts'
 
 const PASS = 'passed'
@@ -14,7 +14,7 @@ const OUTCOMES: Record<string, Record<string, Record<string, string>>> = {
     race: { 'Read, then write': 'oversold', Bounded: PASS, Optimistic: PASS },
     retry: { 'without idempotency': 'falseSellOuts', Bounded: PASS },
     failover: { Async: 'oversold', Bounded: PASS, Optimistic: PASS },
-    spike: { Bounded: PASS, Optimistic: 'unanswered' },
+    spike: { Bounded: 'unanswered' },
     slow: { Bounded: 'unanswered', Optimistic: 'unanswered' },
   },
   'load/dispatch': {
@@ -22,13 +22,13 @@ const OUTCOMES: Record<string, Record<string, Record<string, string>>> = {
     retry: { Insert: PASS },
     failover: { async: 'doubleAssignments', Insert: PASS },
     zombie: { 'log keyed': 'unanswered', Insert: 'has no consumer' },
-    spike: { Insert: PASS, 'log keyed': 'unanswered' },
+    spike: { Insert: 'unanswered' },
   },
   'load/short-codes': {
     unique: { 'plain write': 'brokenCodes', insert: PASS, Raft: PASS, wait: PASS },
     clock: { trust: 'brokenCodes', insert: PASS, Raft: PASS, wait: PASS },
     failover: { async: 'brokenCodes', Raft: PASS },
-    viral: { insert: PASS },
+    viral: { insert: 'errorRate' },
     outage: { insert: PASS },
   },
   'load/messaging': {
@@ -73,6 +73,12 @@ describe.each(Object.entries(OUTCOMES))('%s', (id, outcomes) => {
     expect(brief.guide!.followUps.map(({ id }) => id)).toEqual(Object.keys(outcomes))
   })
 
+  test.runIf(id !== 'load/messaging')('the estimate leads to the servers of the model answers', async () => {
+    const { guide, answers } = await briefOf(id)
+    const { real } = guide!.estimates.find((each) => each.id === 'servers')!
+    for (const { line } of answers) expect(line).toMatch(new RegExp(`^api: service \\* ${real}$`, 'm'))
+  })
+
   test.each(Object.entries(outcomes))('the follow-up %s', { timeout: 90_000 }, async (followUp, expected) => {
     const { answers, mistakes } = await briefOf(id)
     for (const [name, outcome] of Object.entries(expected).slice(0, IS_NIGHTLY ? undefined : 1)) {
@@ -82,8 +88,32 @@ describe.each(Object.entries(OUTCOMES))('%s', (id, outcomes) => {
   })
 })
 
-test('viral links overload a database that has no cache', { timeout: 60_000 }, async () => {
-  const { line } = (await briefOf('load/short-codes')).answers[0]!
+async function scaleAnswer(challenge: string, answer: number, servers: number): Promise<string> {
+  return (await briefOf(challenge)).answers[answer]!.line.replace(
+    /api: service \* \d+/,
+    `api: service * ${servers}`,
+  )
+}
+
+test.each(
+  someCases([
+    ['load/flash-sale', 11],
+    ['load/dispatch', 8],
+  ] as const),
+)(
+  'with enough servers, only the first answer of %s survives the spike',
+  { timeout: 90_000 },
+  async (id, servers) => {
+    expect(await runFollowUp(id, 'spike', await scaleAnswer(id, 0, servers))).toBe(PASS)
+    expect(await runFollowUp(id, 'spike', await scaleAnswer(id, 1, servers))).toBe('unanswered')
+  },
+)
+
+test('with enough servers, viral links overload only a database without a cache', {
+  timeout: 90_000,
+}, async () => {
+  const line = await scaleAnswer('load/short-codes', 0, 54)
+  expect(await runFollowUp('load/short-codes', 'viral', line)).toBe(PASS)
   expect(
     await runFollowUp(
       'load/short-codes',
@@ -104,7 +134,7 @@ test.each(['race', 'spike'])(
   { timeout: 60_000 },
   async (followUp) => {
     const challenge = 'load/flash-sale'
-    const { line } = (await briefOf(challenge)).answers[0]!
+    const line = await scaleAnswer(challenge, 0, 11)
     const result = await requestFollowUp([runner], { challenge, followUp, line })
     if (!result.ok) throw new Error(result.error)
     const { status, watch } = result.value

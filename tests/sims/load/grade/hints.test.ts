@@ -30,9 +30,12 @@ const setStep = (flow, index, operation, options = {}) => [
 
 const RETRIES = edit(setConnectionOption, 'users', 'api', 'retries', 2)
 const SEMI_SYNC = { 'db semi-sync': [edit(setOption, 'db', 'replication', 'semi-sync')] }
-const SECOND_SERVER = {
-  'api two, behind a load balancer': [edit(setCount, 'api', 2), add('balancer', { kind: 'node', id: 'api' })],
-}
+const scaleOut = (count, words = `${count} servers`) => ({
+  [`api ${words}, behind a load balancer`]: [
+    edit(setCount, 'api', count),
+    add('balancer', { kind: 'node', id: 'api' }),
+  ],
+})
 
 /** For each hint in order, the words that ask for an edit, and that edit as the canvas makes it. */
 const EDITS = {
@@ -41,26 +44,27 @@ const EDITS = {
     'retries, and db idempotency keys': [RETRIES, edit(setOption, 'db', 'idempotencyKeys', true)],
     'Remove the Read': [edit(removeHop, 'Buy', 1)],
     ...SEMI_SYNC,
-    ...SECOND_SERVER,
+    ...scaleOut(5),
   },
   dispatch: {
     'Write to an insert': setStep('Request', 2, 'insert'),
     retries: [RETRIES],
     ...SEMI_SYNC,
-    ...SECOND_SERVER,
+    ...scaleOut(3),
   },
   'short-codes': {
     'insert with five attempts': setStep('Shorten', 1, 'insert', { attempts: 5 }),
     'generator to Snowflake': [edit(setHopOption, 'Shorten', 0, 'generator', 'snowflake')],
     'Wait for the clock': [edit(setHopOption, 'Shorten', 0, 'clockGuard', true)],
     ...SEMI_SYNC,
-    ...SECOND_SERVER,
+    'two shards': [edit(setOption, 'db', 'shards', 2)],
+    ...scaleOut(18),
   },
   messaging: {
     'queue to a log': [edit(setKind, 'queue', 'log')],
     'TTL of three': setStep('Heartbeat', 1, 'write', { ttlUs: 3 * S }),
     ...SEMI_SYNC,
-    ...SECOND_SERVER,
+    ...scaleOut(2, 'two'),
     'deliver two': [edit(setCount, 'deliver', 2)],
   },
   charges: {
@@ -73,13 +77,13 @@ const EDITS = {
       edit(moveHop, 'Pay', 2, -1),
     ],
     ...SEMI_SYNC,
-    ...SECOND_SERVER,
+    ...scaleOut(3),
   },
   timelines: {
-    'a job for each follower to a queue, whose two workers append': [
+    'a job for each follower to a queue, whose workers append': [
       add('queue'),
       add('service'),
-      edit(setCount, 'api-2', 2),
+      edit(setCount, 'api-2', 8),
       draw('Post', 'api', 'queue'),
       draw('Post', 'queue', 'api-2'),
       draw('Post', 'api-2', 'db'),
@@ -91,8 +95,11 @@ const EDITS = {
       ...setStep('Read feed', 2, 'read', { each: 'celebrities' }),
     ],
     ...SEMI_SYNC,
-    'from its replicas': [edit(setOption, 'db', 'readFrom', 'replicas')],
-    ...SECOND_SERVER,
+    'six replicas, and let it serve reads from them': [
+      edit(setOption, 'db', 'replicas', 6),
+      edit(setOption, 'db', 'readFrom', 'replicas'),
+    ],
+    ...scaleOut(19),
   },
 }
 

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest'
 import { IS_NIGHTLY } from '../../../effort.ts'
 import { briefOf, failuresOf, grade } from './grading.ts'
 
-const QUEUE = 'q: queue; w: service * 2; push: service'
+const QUEUE = 'q: queue; w: service * 6; push: service'
 const KEYS = { ', idempotency-keys': '' }
-const FEEDS = 'feeds: database [workers=4, service-time=5ms]'
+const FEEDS = 'feeds: database [shards=3]'
 const DECREMENT = 'api -> db.increment [by=-1, min=0]'
 
 /** The challenge, replacements in its first answer, extra declarations, and each failure's metric or wording. */
@@ -96,7 +96,7 @@ const CASES = [
   [
     'dispatch',
     { 'db.insert': 'k.publish -> w -> db.insert; w -> push' },
-    'k: kafka [acks=1]; w: service * 2; push: service',
+    'k: kafka [acks=1, partitions=300]; w: service * 3; push: service',
     { broker: 'missingResults' },
   ],
   [
@@ -106,19 +106,14 @@ const CASES = [
     { cache: 'brokenCodes' },
   ],
   ['charges', { '\n  api -> db.write': '' }, '', { once: 'stuckPayments' }],
-  [
-    'charges',
-    { 'provider.insert': 'provider.read; api -> provider.write' },
-    '',
-    { provider: 'doubleCharges', late: 'doubleCharges', failover: 'doubleCharges' },
-  ],
+  ['charges', { 'provider.insert': 'provider.read; api -> provider.write' }, '', { late: 'doubleCharges' }],
   ['charges', { 'db.insert': 'db.read; api -> db.insert', 'db.write': 'db.update' }, '', {}],
   ['timelines', { 'semi-sync': 'semi-sync, failover=manual' }, '', { failover: 'errorRate' }],
   [
     'timelines',
     { 'posts.append\n}': 'stars.append\n}', 'posts.read': 'stars.read' },
     'stars: database',
-    { failover: 'lostRecords' },
+    { reads: 'stars was', failover: 'lostRecords' },
   ],
   ['timelines', { 'semi-sync': 'async' }, '', { failover: 'lostRecords' }],
   ['timelines', { [FEEDS]: 'feeds: redis' }, '', {}],

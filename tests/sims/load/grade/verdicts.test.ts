@@ -58,7 +58,7 @@ for (const { id: name } of ACTION_PROMPTS) {
         ({ action }) => `flow ${action} from users [action=${action}] { users -> lb -> api -> cache -> db }`,
       )
       const parts =
-        'users: users; lb: balancer; api: service * 3; cache: cache [ttl=1s]; db: database [replication=sync, replicas=1, idempotency-keys]'
+        'users: users; lb: balancer; api: service * 19; cache: cache [ttl=1s]; db: database [replication=sync, replicas=1, idempotency-keys]'
       expect(
         (await grade(id, ['design 3', parts, 'users -> lb [retries=3, timeout=400ms]', ...paths].join('\n')))
           .passed,
@@ -88,11 +88,11 @@ test('a design without flows is told which action it lacks', async () => {
 })
 
 test('each failure names its own fault', { timeout: 60_000 }, async () => {
-  const text = `design 3\nusers: users; api: service * 2; db: database [replication=async]
+  const text = `design 3\nusers: users; api: service * 3; db: database [replication=async]
     flow f from users [action=request-ride] { users -> api -> db.insert }`
   expect(failuresOf(await grade('load/dispatch', text)).map(({ explanation }) => explanation)).toEqual(
-    ['api lost responses', 'api1 crashed', 'db-1 stopped replicating'].map((part) =>
-      expect.stringContaining(part),
+    [/api lost responses/, /api\d crashed/, /db-1 stopped replicating/].map((part) =>
+      expect.stringMatching(part),
     ),
   )
 })

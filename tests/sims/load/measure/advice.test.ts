@@ -47,7 +47,7 @@ const CASES = [
   [
     'flash-sale',
     'only after that step',
-    { ...declare('q: queue; w: service * 2'), 'api -> db': 'api -> q -> w -> db' },
+    { ...declare('q: queue; w: service * 6'), 'api -> db': 'api -> q -> w -> db' },
     {
       ...declare('counts: database; api -> counts [optional, timeout=100ms]'),
       [DECREMENT]: 'api -> counts.increment [min=0]; api -> db.insert [key=request]',

@@ -8,6 +8,7 @@ import { AUDIT, DATA_LOSS, DOUBLE_CHARGE, LATE_CHARGE, PROVIDER_OUTAGE } from '.
 
 export const charges: Guide = {
   prompt: 'Design the service that takes a shop’s card payments through an external provider.',
+  audience: '100 million daily customers',
   clarifications: {
     once: {
       ...DOUBLE_CHARGE,

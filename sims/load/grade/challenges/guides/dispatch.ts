@@ -1,11 +1,13 @@
 // The interviewer's guide to ride dispatch.
 
+import { peak } from '../actions.ts'
 import type { Guide } from './guide.ts'
 import { AVAILABILITY, CLAIM_CLARIFICATIONS, SCOPING } from './shared.ts'
 import { DATA_LOSS, DOUBLE_BOOKING, LOST_RESPONSE } from './topics.ts'
 
 export const dispatch: Guide = {
   prompt: 'Riders see nearby drivers on a map. Design what happens when a rider requests the nearest one.',
+  audience: '40 million daily riders',
   clarifications: {
     race: {
       ...DOUBLE_BOOKING,
@@ -65,17 +67,12 @@ export const dispatch: Guide = {
     {
       question: 'A stadium empties. What limits your throughput?',
       expected:
-        'Inserts run in parallel and keep up. A keyed log handles one request per partition at a time, so lag builds and results come late.',
+        'First the API servers, also in the model answers: 10,000 req/s need 8. With those, inserts run in parallel and keep up. A keyed log handles one request per partition at a time, so lag builds and results come late.',
       lesson: 'load/busy',
       test: {
         id: 'spike',
         title: 'Surge',
-        drill: {
-          text: 'Requests rise tenfold.',
-          warmupS: 1,
-          seconds: 3,
-          faults: [{ kind: 'traffic', factor: 10 }],
-        },
+        drill: peak('Requests rise fivefold.', 5, 4),
         limits: [
           { metric: 'doubleAssignments', max: 0 },
           { metric: 'unanswered', max: 0.02 },

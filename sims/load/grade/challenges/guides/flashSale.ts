@@ -1,12 +1,14 @@
 // The interviewer's guide to the flash sale.
 
 import { SALE } from '../../../model/actions/population.ts'
+import { peak } from '../actions.ts'
 import type { Guide } from './guide.ts'
 import { AVAILABILITY, CLAIM_CLARIFICATIONS, SCOPING } from './shared.ts'
 import { DATA_LOSS, LOST_RESPONSE, OVERSELLING } from './topics.ts'
 
 export const flashSale: Guide = {
   prompt: 'A shop sells limited items in flash sales. Design what happens when a customer presses Buy.',
+  audience: '200 million daily users',
   clarifications: {
     race: {
       ...OVERSELLING,
@@ -47,18 +49,14 @@ export const flashSale: Guide = {
       test: 'failover',
     },
     {
-      question: 'Ten times as many buyers arrive. What happens on the hot row?',
+      question: 'Five times as many buyers arrive. What gives way first?',
       expected:
-        'A bounded decrement stays at one operation per buyer. Optimistic concurrency needs more with every conflict, so buyers wait or fail.',
+        'The API servers, also in the model answers: 15,000 req/s need 11. With those, a bounded decrement fits on one primary, at one operation per buyer. Optimistic concurrency needs more with every conflict, so buyers wait or fail.',
       lesson: 'hashing/celebrity',
       test: {
         id: 'spike',
         title: 'Hot item',
-        drill: {
-          text: 'Traffic rises tenfold as a sale opens.',
-          seconds: 2,
-          faults: [{ kind: 'traffic', factor: 10 }],
-        },
+        drill: peak('Traffic rises fivefold as a sale opens.', 5, 4),
         limits: [
           { metric: 'oversold', max: 0 },
           { metric: 'unanswered', max: 0.05 },

@@ -6,6 +6,8 @@ import type { Requirement } from '../../challenge.ts'
 export interface Guide {
   /** Replaces the task for a candidate, so it must leave the requirements open. */
   readonly prompt: string
+  /** Who sends the traffic, such as "200 million daily users". A small model has none. */
+  readonly audience?: string
   /** By the id of the requirement that stays hidden until the candidate asks. */
   readonly clarifications: Readonly<Record<string, Clarification>>
   readonly followUps: readonly FollowUp[]

@@ -1,7 +1,7 @@
 // Creates a challenge's grader with its interviewer's guide. A follow-up runs as the challenge's only requirement.
 
 import type { Grader } from '../../../../../src/design/index.ts'
-import type { InterviewGuide } from '../../../../../src/kit/challenge/brief.ts'
+import type { EstimateBrief, InterviewGuide } from '../../../../../src/kit/challenge/brief.ts'
 import { joinWithAnd, type Scenario } from '../../../../../src/kit/index.ts'
 import { describeBudget, describeLimit } from '../../brief.ts'
 import type { Challenge, Requirement } from '../../challenge.ts'
@@ -49,6 +49,7 @@ function resolveTest({ requirements }: Challenge, test: FollowUp['test']): Requi
 }
 
 function describeGuide(challenge: Challenge, guide: Guide): InterviewGuide {
+  const estimates = listEstimates(challenge, guide.audience)
   return {
     ...guide,
     clarifications: Object.entries(guide.clarifications).map(([id, { answer, quotesDrill, ...rest }]) => ({
@@ -56,8 +57,8 @@ function describeGuide(challenge: Challenge, guide: Guide): InterviewGuide {
       id,
       answer: quotesDrill ? `${answer} ${resolveTest(challenge, id).drill.text}` : answer,
     })),
-    background: describeBackground(challenge),
-    estimates: listEstimates(challenge),
+    background: describeBackground(challenge, estimates),
+    estimates,
     followUps: guide.followUps.map(({ test, lesson, ...followUp }) => {
       const { id, title, drill, limits } = resolveTest(challenge, test)
       return {
@@ -73,13 +74,16 @@ function describeGuide(challenge: Challenge, guide: Guide): InterviewGuide {
   }
 }
 
-function describeBackground(challenge: Challenge): InterviewGuide['background'] {
+function describeBackground(
+  challenge: Challenge,
+  estimates: readonly EstimateBrief[],
+): InterviewGuide['background'] {
   const limits = challenge.requirements.flatMap(({ limits }) => limits)
   const targets = limits.filter(({ metric }) => metric === 'p99Ms').map((limit) => describeLimit(limit).text)
   const deadline = `A request that takes over ${challenge.deadlineS ?? DEFAULT_DEADLINE_S} s counts as an error.`
   return [
     { id: 'extra', keywords: [EXTRA_WORDS], answer: 'Leave that out.' },
-    { id: 'load', keywords: [LOAD_WORDS], answer: listEstimates(challenge)[0]!.facts },
+    { id: 'load', keywords: [LOAD_WORDS], answer: estimates[0]!.facts },
     {
       id: 'latency',
       keywords: ['latency|p99|fast|quick*|response_time|deadline|performance'],

@@ -8,6 +8,7 @@ import { CLOCKS, COLLISIONS, DATA_LOSS } from './topics.ts'
 
 export const shortCodes: Guide = {
   prompt: 'Design a service that turns a URL into a short code, and the code back into the URL.',
+  audience: '100 million daily users',
   clarifications: {
     unique: {
       ...COLLISIONS,
@@ -50,15 +51,16 @@ export const shortCodes: Guide = {
     {
       question: 'Links go viral. Which component takes the reads?',
       expected:
-        'Codes never change, so a cache absorbs the reads and needs no invalidation. Without one, the database saturates.',
+        'Codes never change, so a cache absorbs the reads, which would saturate two shards. But 75,000 req/s need 54 API servers, so the model answers miss this target. Listen for autoscaling, or redirects cached at a CDN.',
       lesson: 'hashing/celebrity',
       test: {
         id: 'viral',
         title: 'Viral links',
         drill: {
-          text: 'Fifteen times as many codes are resolved.',
-          seconds: 2,
-          faults: [{ kind: 'traffic', factor: 15, action: 'resolve' }],
+          text: 'Eight times as many codes are resolved.',
+          warmupS: 1,
+          seconds: 2.5,
+          faults: [{ kind: 'traffic', factor: 8, action: 'resolve' }],
         },
         limits: [
           { metric: 'errorRate', max: 0.01 },

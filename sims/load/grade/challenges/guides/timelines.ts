@@ -10,6 +10,7 @@ import { DATA_LOSS, FAN_OUT, READ_PEAK } from './topics.ts'
 export const timelines: Guide = {
   prompt:
     'Design a feed of posts by the people a user follows. A post goes to its author’s list, and a read loads the reader’s own feed, unless the step sets “For each”.',
+  audience: '50 million daily users',
   clarifications: {
     celebrity: {
       ...FAN_OUT,

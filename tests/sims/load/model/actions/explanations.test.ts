@@ -13,6 +13,7 @@ vi.setConfig({ testTimeout: 60_000 })
 
 const DB = 'db: database [replication=semi-sync]'
 const PROVIDER = 'provider: database [charges-cards]'
+const API_SERVERS = { 'flash-sale': 5, 'short-codes': 18, messaging: 2, timelines: 4, charges: 3 }
 const PRESENCE = ['api -> db.write [ttl=3s]', 'api -> db.read']
 
 /** Explains the first run of a drill that misses a limit, which is given as "challenge drill metric". */
@@ -21,7 +22,7 @@ async function explain(limit, parts, ...paths) {
   const id = `load/${name}`
   const text = behindBalancer(
     ACTION_PROMPTS.find((each) => each.id === name),
-    parts,
+    [`api: service * ${API_SERVERS[name]}`, ...parts],
     paths,
   )
   const { design, trials } = need((await sim.challenges[id]()).prepare(text))
@@ -42,7 +43,7 @@ async function explain(limit, parts, ...paths) {
 test('a cache’s rate limit is not counted against the database behind it', async () => {
   const { explanation, component } = await explain(
     'timelines reads errorRate',
-    ['db: database', 'c: cache * 12'],
+    ['db: database [shards=16]', 'c: cache * 2'],
     'api -> db.append',
     'api -> db.append',
     'api -> c.read [each=followees] -> db',
@@ -55,7 +56,7 @@ test('pushed celebrity posts report their fan-out', async () => {
   const push = 'api -> db.append; api -> q -> w -> db.append [each=followers]'
   const { explanation, steps } = await explain(
     'timelines celebrity staleFeeds',
-    ['db: database [shards=6]', 'q: queue', 'w: service * 2'],
+    ['db: database [shards=4]', 'q: queue', 'w: service * 2'],
     push,
     push,
     'api -> db.read',
@@ -93,12 +94,12 @@ test('an optional call is named', async () => {
 test('a feed that expired from a cache names the TTL', async () => {
   const { explanation, steps } = await explain(
     'timelines server staleFeeds',
-    [DB, 'q: queue', 'w: service * 2', 'c: cache * 2 [ttl=3s]'],
+    [DB, 'q: queue', 'w: service * 8', 'c: cache * 2 [ttl=3s]'],
     'api -> db.append; api -> q -> w -> c.append [each=followers]',
     'api -> db.append',
     'api -> c.read; api -> db.read [each=celebrities]',
   )
-  expect(explanation).toMatch(/^First.*had expired from c, whose TTL is 3 s/)
+  expect(explanation).toMatch(/had expired from c, whose TTL is 3 s/)
   expect(steps).toContain('only an expired entry')
 })
 

@@ -124,7 +124,7 @@ function drawFaults(design, random) {
 
 test.each(Object.entries(RECOUNTS))('%s', { timeout: 900_000 }, async (id, recount) => {
   const { answers, mistakes } = (await CHALLENGES[id]()).challenge
-  const texts = [...answers, ...mistakes].map(({ line }) => line.replace('rate=50/s', 'rate=10/s'))
+  const texts = [...answers, ...mistakes].map(({ line }) => line.replace('rate=5000/s', 'rate=1000/s'))
   const violated = new Set()
   let expected = {}
   for (let seed = 0; seed < RUNS; seed++) {
