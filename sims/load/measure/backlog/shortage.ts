@@ -5,6 +5,7 @@ import { formatSeconds } from '../../../../src/kit/index.ts'
 import { POLL_US } from '../../model/queues/messages.ts'
 import { activeJobCount } from '../../model/servers/jobs.ts'
 import { busyThreadCount } from '../../model/servers/service.ts'
+import { countIdle } from '../../model/servers/work.ts'
 import type { NodeView } from '../../system.ts'
 import type { GroupLag } from './lag.ts'
 import type { Subscription } from './stalls.ts'
@@ -41,6 +42,8 @@ function isBusy(worker: NodeView<'worker'>): boolean {
   const { memory } = worker
   if (memory === null) return false
   const share = memory.crowd === undefined ? 1 : BUSY_CROWD_SHARE
-  const hasWorker = memory.crowd ? memory.workers.busy < share * plan.workers : memory.workers.idle.length > 0
+  const hasWorker = memory.crowd
+    ? memory.workers.busy < share * plan.workers
+    : countIdle(memory.workers, plan.workers) > 0
   return !hasWorker || (plan.threads > 0 && busyThreadCount(memory, plan) >= share * plan.threads)
 }

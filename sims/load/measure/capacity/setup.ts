@@ -31,7 +31,7 @@ export function loadOf(nodes: Nodes): number {
   return nodes.reduce((sum, node) => sum + numberIn(node, 'rate'), 0)
 }
 
-export function sampleIn(nodes: Nodes): number {
+function sampleIn(nodes: Nodes): number {
   return numberIn(nodes[0]!, 'sample') || 1
 }
 

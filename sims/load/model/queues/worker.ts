@@ -33,6 +33,7 @@ import {
   updateCrowd,
   type Waiting,
 } from '../servers/service.ts'
+import { countIdle } from '../servers/work.ts'
 import { lengthOf } from '../structures/fifo.ts'
 import { type JobDelivery, POISON_SIZE, POLL_US } from './messages.ts'
 
@@ -170,8 +171,8 @@ function freeCapacityOf(memory: WorkerMemory, ctx: LoadCtx): number {
   if (hangs || !isOn(memory, ctx)) return 0
   const crowd = updateCrowd(memory, ctx)
   if (crowd !== undefined) return countAffordableJobs(crowd, pauseFor(memory.sources[0], ctx), ctx)
-  const free =
-    threads === 0 ? workers.idle.length : Math.min(workers.idle.length, threads - activeJobCount(jobs))
+  const idle = countIdle(workers, workerPlan(ctx).workers)
+  const free = threads === 0 ? idle : Math.min(idle, threads - activeJobCount(jobs))
   return free - lengthOf(queue)
 }
 

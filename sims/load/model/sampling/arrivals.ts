@@ -43,7 +43,7 @@ export function noArrivals(sinceUs: number): Arrivals {
 export function awaitArrivals(arrivals: Arrivals, nowUs: number): void {
   addSpan(arrivals.rate, nowUs - arrivals.atUs)
   arrivals.atUs = nowUs
-  followChange(arrivals.rate, isLasting)
+  followChange(arrivals.rate, isLasting, variabilityOf(arrivals))
 }
 
 /** `attempt` makes retries count as events of their own, so that a retry storm is noticed. */

@@ -7,6 +7,8 @@ export interface Holding {
   /** Releases per held microsecond. */
   readonly rate: Rate
   open: number
+  /** The open requests whose time counts. */
+  timed: number
   atUs: number
 }
 
@@ -14,16 +16,17 @@ export interface Holding {
 const MIN_WITNESSES = 3
 
 export function noHolding(nowUs: number): Holding {
-  return { rate: freshRate(), open: 0, atUs: nowUs }
+  return { rate: freshRate(), open: 0, timed: 0, atUs: nowUs }
 }
 
-/** Must be called whenever the number of open requests has changed. */
-export function trackHolding(holding: Holding, open: number, nowUs: number): void {
+/** Must be called whenever the number of open or timed requests has changed. */
+export function trackHolding(holding: Holding, open: number, nowUs: number, timed = open): void {
   const { rate } = holding
-  addSpan(rate, holding.open * (nowUs - holding.atUs))
+  addSpan(rate, holding.timed * (nowUs - holding.atUs))
   for (let released = holding.open - open; released > 0; released--) addEvent(rate)
   followChange(rate, ({ events }) => events + open >= MIN_WITNESSES)
   holding.open = open
+  holding.timed = timed
   holding.atUs = nowUs
 }
 

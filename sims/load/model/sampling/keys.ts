@@ -27,7 +27,7 @@ export function keyAt(u: number, keys: number): number {
 }
 
 /** 1 + 1/2 + ... + 1/n, within 2% for n = 1 and far closer beyond. */
-export function harmonic(n: number): number {
+function harmonic(n: number): number {
   return ln(n + 0.5) + EULER_GAMMA
 }
 

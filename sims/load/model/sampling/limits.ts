@@ -5,11 +5,11 @@ import type { LimitRule } from '../limits/limiter.ts'
 
 /**
  * A small burst size is kept: at the same load, it then rejects the same share of requests. A large one keeps at least
- * this many, which reject under 1% of the random bursts that only the sample has.
+ * this many, which absorb the random bursts that only the sample has.
  */
-const MIN_BURST = 50
+const MIN_BURST = 20
 /** With fewer calls, chance would open the breaker. */
-const MIN_BREAKER_WINDOW = 10
+const MIN_BREAKER_WINDOW = 20
 
 export function scaleBurst(burst: number, weight: number): number {
   return Math.max(Math.round(burst / weight), Math.min(burst, MIN_BURST))

@@ -3,14 +3,7 @@
 import { S } from '../../../../src/kit/util/time.ts'
 import type { LoadCtx } from '../calls/callState.ts'
 import type { Job } from '../servers/jobs.ts'
-import {
-  type Arrivals,
-  arrivalsPerUs,
-  awaitArrivals,
-  countArrival,
-  noArrivals,
-  variabilityOf,
-} from './arrivals.ts'
+import { type Arrivals, arrivalsPerUs, awaitArrivals, countArrival, noArrivals } from './arrivals.ts'
 import { type Crowd, emptyCrowd, stepCrowd } from './crowd.ts'
 import { type Holding, meanHoldUs, noHolding, trackHolding } from './holding.ts'
 
@@ -49,7 +42,8 @@ export function joinPool(
     slots: size,
     holdUs,
     places: 0,
-    arrivalVariability: variabilityOf(calls),
+    // Calls follow service times, which undo any regularity of the requests.
+    arrivalVariability: 1,
     holdVariability: 1,
   }
   // The real calls between two sampled ones give the pool time to change, even if these two come together.

@@ -25,6 +25,7 @@ const CHANGES = [1 / 32, 1 / 3, 0.7, 1.4, 3, 32]
 const LOG_CHANGES = CHANGES.map(ln)
 /** Chance reaches this much evidence about once in a million events. */
 const CONVINCING = 12
+const MIN_VARIABILITY = 1 / 3
 /** A young estimate is discounted as if this many more events had been expected. */
 const DOUBT_EVENTS = 3
 const YOUNG_EVENTS = 64
@@ -60,9 +61,13 @@ export function addAmount(rate: Rate): void {
   for (const detector of rate.detectors) if (detector.events > 0) detector.amount++
 }
 
-/** Restarts the estimate from the evidence for a change, if that is convincing and `isLasting` accepts it. */
-export function followChange(rate: Rate, isLasting: (since: Tally) => boolean): void {
-  const detector = rate.detectors.find((each) => each.evidence > CONVINCING && isLasting(each))
+/**
+ * Restarts the estimate from the evidence for a change, if that is convincing and `isLasting` accepts it. Events that
+ * vary less than random ones, with a `variability` below 1, convince sooner.
+ */
+export function followChange(rate: Rate, isLasting: (since: Tally) => boolean, variability = 1): void {
+  const threshold = CONVINCING * Math.max(MIN_VARIABILITY, variability)
+  const detector = rate.detectors.find((each) => each.evidence > threshold && isLasting(each))
   if (detector === undefined) return
   const { events, amount, spanUs } = detector
   Object.assign(rate, freshRate(), { events, amount, spanUs })

@@ -42,6 +42,10 @@ export interface ServerCrowd extends Crowd {
 const TICK_US = 250 * MS
 const MAX_PLACES = 1e9
 const PATIENCE_SMOOTHING = 1 / 16
+/** Requests are expiring once the wait is this close to their deadline. */
+const EXPIRING_SHARE = 0.9
+/** Less than this is noise in the measured holding time. */
+const SPEED_UP = 1.1
 const MAX_LIFO_STEPS = 200
 /** A consumer's credit absorbs the random bursts of the sample, which the real traffic does not have. */
 const MIN_CREDIT = { us: 100 * MS, jobs: 4 }
@@ -72,17 +76,21 @@ export function advanceCrowd(crowd: ServerCrowd, weight: number, ctx: LoadCtx): 
   crowd.weight = weight
   awaitArrivals(crowd.requests, nowUs)
   if (crowd.jobs.rate.events > 0) awaitArrivals(crowd.jobs, nowUs)
-  trackThreads(crowd, crowd.threads.open, ctx)
+  trackThreads(crowd, crowd.threads.open, crowd.threads.timed, ctx)
   crowd.resource = findScarcest(crowd, plan)
   const station = stationOf(crowd, ctx)
+  const earlierPerUs = crowd.capacityPerUs
+  const wasExpiring = earlierPerUs > 0 && crowd.level >= EXPIRING_SHARE * earlierPerUs * crowd.patienceUs
   crowd.capacityPerUs = plan.hangs ? 0 : capacityPerUs(station)
   if (plan.hangs) return stepStalledCrowd(crowd, station, elapsedUs)
+  if (wasExpiring && crowd.capacityPerUs > SPEED_UP * earlierPerUs) restoreExpiring(crowd, station)
   stepCrowd(crowd, withoutExpired(station, crowd.patienceUs), elapsedUs, () => ctx.random('crowd'))
   crowd.creditUs += elapsedUs * Math.max(0, 1 - crowd.servedPerUs / crowd.capacityPerUs)
 }
 
-export function trackThreads(crowd: ServerCrowd, open: number, ctx: LoadCtx): void {
-  if (boxPlan(ctx).threads > 0) trackHolding(crowd.threads, open, ctx.now())
+/** The mean service time is known, so only the time of the requests that are `calling` others is measured. */
+export function trackThreads(crowd: ServerCrowd, open: number, calling: number, ctx: LoadCtx): void {
+  if (boxPlan(ctx).threads > 0) trackHolding(crowd.threads, open, ctx.now(), calling)
 }
 
 /** A request that fails at once uses no worker. */
@@ -91,7 +99,7 @@ function meanWorkUs({ workers, workUs, slower, errors }: BoxPlan): number {
 }
 
 function meanThreadUs(crowd: ServerCrowd, plan: BoxPlan): number {
-  return Math.max(meanWorkUs(plan), meanHoldUs(crowd.threads) * (1 - plan.errors))
+  return meanWorkUs(plan) + meanHoldUs(crowd.threads) * (1 - plan.errors)
 }
 
 function findScarcest(crowd: ServerCrowd, plan: BoxPlan): Resource {
@@ -117,6 +125,14 @@ function stationOf(crowd: ServerCrowd, ctx: LoadCtx): Station {
 function withoutExpired(station: Station, patienceUs: number): Station {
   const places = Math.ceil(capacityPerUs(station) * patienceUs)
   return patienceUs > 0 && places < station.places ? { ...station, places } : station
+}
+
+/** The level leaves out the requests that would expire. A server that has become faster reaches them in time. */
+function restoreExpiring(crowd: ServerCrowd, station: Station): void {
+  const queued = Math.min(station.places, station.arrivalsPerUs * crowd.patienceUs)
+  const hidden = crowd.patienceUs === 0 ? 0 : Math.max(0, queued - crowd.level)
+  crowd.level += hidden
+  crowd.progress -= hidden
 }
 
 export function countRequest(crowd: ServerCrowd, { n, try: attempt, leftUs }: Ask, ctx: LoadCtx): void {

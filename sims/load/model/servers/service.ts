@@ -59,6 +59,8 @@ import { type DeepCheckMemory, onDependencyAlive, serveHealthCheck } from './dee
 import { activeJobCount, addJob, jobOf, noJobs, removeJob } from './jobs.ts'
 import {
   assignWorker,
+  countIdle,
+  countWorking,
   createWorkers,
   release,
   resizeWorkers,
@@ -365,7 +367,7 @@ function hasRoom(memory: ServiceMemory, ctx: LoadCtx): boolean {
 
 export function findExhausted({ workers, jobs, crowd }: ServiceMemory, plan: BoxPlan): Resource | null {
   if (crowd !== undefined) return crowd.level < 0 || plan.hangs ? null : crowd.resource
-  if (plan.workers > 0 && workers.idle.length === 0) return 'workers'
+  if (plan.workers > 0 && countIdle(workers, plan.workers) === 0) return 'workers'
   return plan.threads > 0 && activeJobCount(jobs) >= plan.threads ? 'threads' : null
 }
 
@@ -395,13 +397,15 @@ function serveInTurn<Memory extends ServiceMemory>(
   const plan = boxPlan(ctx)
   const nextWaitUs = () =>
     lengthOf(queue) === 0 ? Infinity : timeUntilUs(crowd, oldestOf(queue)!.turn ?? 0, ctx.now())
-  trackThreads(crowd, activeJobCount(jobs), ctx)
+  const track = () =>
+    trackThreads(crowd, activeJobCount(jobs), activeJobCount(jobs) - countWorking(workers), ctx)
+  track()
   while (nextWaitUs() <= 0) {
     const waiting = takeOldest(queue)
     if (waiting.ask.type === 'Check') memory.checks--
     serve(memory, waiting, kind, ctx)
   }
-  trackThreads(crowd, activeJobCount(jobs), ctx)
+  track()
   wakeWithin(crowd, nextWaitUs(), ctx)
   setBusy(workers, plan.isServerless ? busyThreadsOf(crowd, plan) : busyWorkersOf(crowd, plan), ctx.now())
 }

@@ -17,15 +17,27 @@ export interface Workers {
   sinceUs: number
 }
 
+/** Further workers get their slot when they first have a job, because a managed service can have millions. */
+const MAX_INITIAL_SLOTS = 1_000
+
 export function createWorkers(workers: number): Workers {
-  const all = Array.from({ length: workers }, (_, i) => i)
+  const all = Array.from({ length: Math.min(workers, MAX_INITIAL_SLOTS) }, (_, i) => i)
   return { jobs: all.map(() => -1), idle: all.reverse(), busy: 0, busyUs: 0, sinceUs: 0 }
 }
 
 /** Changes the number of workers. Removed workers finish their current job first. */
 export function resizeWorkers(workers: Workers, count: number): void {
-  while (workers.jobs.length < count) workers.jobs.push(-1)
+  while (workers.jobs.length < Math.min(count, MAX_INITIAL_SLOTS)) workers.jobs.push(-1)
   workers.idle = workers.jobs.flatMap((job, i) => (job < 0 && i < count ? [i] : [])).reverse()
+}
+
+export function countIdle({ jobs, idle }: Workers, count: number): number {
+  return idle.length + Math.max(0, count - jobs.length)
+}
+
+/** The simulated requests that a worker is processing. */
+export function countWorking({ jobs, idle }: Workers): number {
+  return jobs.length - idle.length
 }
 
 export function busyUsAt({ busy, busyUs, sinceUs }: Workers, nowUs: number): number {

@@ -8,7 +8,7 @@ import { designOf, findLimit, measureStates } from './measure.ts'
 
 const SAMPLES = [10, 50]
 const LOADS = [RATE, 1.6 * RATE, 2 * RATE]
-const MIN_MATCHING_SHARE = 12 / 15
+const MIN_MATCHING = 12
 const TIMEOUT_MS = 3_600_000
 
 function measureAll(design, sample) {
@@ -48,7 +48,7 @@ test('sampled runs match full runs when healthy, overloaded and with a fault', {
   })
   if (IS_NIGHTLY) console.table(results.flat())
   const matching = results.filter((rows) => rows.every(isClose))
-  expect(matching.length).toBeGreaterThanOrEqual(MIN_MATCHING_SHARE * designs.length)
+  expect(matching.length).toBeGreaterThanOrEqual(Math.min(MIN_MATCHING, designs.length))
 })
 
 test.runIf(IS_NIGHTLY)(

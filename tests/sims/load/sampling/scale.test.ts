@@ -59,6 +59,18 @@ test('a design with too many servers to simulate keeps their utilization at a lo
   expectWithin(0.1, usageOf(measure(start(design), 1, 3), 'api').utilization, 0.5)
 })
 
+test('a million workers take no memory until they work', () => {
+  const world = start(
+    designOf(
+      'users: users [rate=4000/s]; api: service [workers=1M, service-time=400ms]; users -> api [timeout=9s]',
+    ),
+  )
+  expect(measure(world, 0, 1).errorRate).toBe(0)
+  const { jobs, busy } = world.nodes[1].memory.workers
+  expect(busy).toBeGreaterThan(1_200)
+  expect(jobs.length).toBeLessThan(2_000)
+})
+
 test('an autoscaler counts real servers', () => {
   const world = start(
     designOf(`sample 1:2000; users: users [rate=1M/s]; lb: balancer; users -> lb -> api
