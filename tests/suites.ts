@@ -126,6 +126,9 @@ export const SLOW_FILES: readonly string[] = [
   'tests/check/inOrder.test.ts',
   'tests/sims/raft/sweep.test.ts',
   'tests/design/import/patterns.test.ts',
+  'tests/sims/load/sampling/accuracy.test.ts',
+  'tests/sims/load/sampling/scale.test.ts',
+  'tests/lab/session/sampled.test.ts',
 ]
 
 /** NIGHTLY=1 adds these. They measure quality over many seeds, and other files test the same code on a few. */
