@@ -65,6 +65,8 @@ export interface InterviewGuide {
   /** Replies to common questions that uncover no hidden requirement. */
   readonly background: readonly Reply[]
   readonly estimates: readonly EstimateBrief[]
+  /** By id, the real figures up to design version 4, if the challenge has been resized since. */
+  readonly formerEstimates?: Readonly<Record<string, number>>
   readonly followUps: readonly FollowUpBrief[]
   readonly rubric: readonly RubricRow[]
 }

@@ -27,6 +27,7 @@ import { ask } from '../../../src/ui/features/interview/questions.ts'
 import {
   compareEstimate,
   judgeFollowUp,
+  listAskedEstimates,
   listLessons,
   parseEstimate,
 } from '../../../src/ui/features/interview/review.ts'
@@ -93,6 +94,15 @@ test('an estimate counts within a factor of two, on either side', () => {
   const isClose = (average: string) =>
     compareEstimate(guide.estimates[0]!, { ...fresh, estimates: { average } }).isClose
   expect(['1499', '1.5k', '6k', '6001', ''].map(isClose)).toEqual([false, true, true, false, false])
+})
+
+test('an interview from before its challenge was resized keeps its figures', () => {
+  const realIn = (version) =>
+    listAskedEstimates(guide, { ...fresh, board: { design: { version }, canvas: {} } }).map(
+      ({ real }) => real,
+    )
+  expect(realIn(4)).toEqual([40, 80, 1_261, 800])
+  expect(realIn(5)).toEqual(guide.estimates.map(({ real }) => real))
 })
 
 test('the real figures follow from the graded workload', async () => {

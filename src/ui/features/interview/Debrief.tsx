@@ -26,7 +26,7 @@ import {
   varySeed,
 } from './progress.ts'
 import { type Discovery, findDiscovery } from './questions.ts'
-import { compareEstimate, listLessons, TOLERANCE, type Verdict } from './review.ts'
+import { compareEstimate, listAskedEstimates, listLessons, TOLERANCE, type Verdict } from './review.ts'
 import { startInterview } from './session.ts'
 
 const DISCOVERIES: Readonly<Record<Discovery, string>> = {
@@ -150,7 +150,10 @@ function Requirements({ guide, interview: { exchanges } }: StepProps) {
 }
 
 function Estimates({ guide, interview }: StepProps) {
-  const rows = guide.estimates.map((each) => ({ ...each, ...compareEstimate(each, interview) }))
+  const rows = listAskedEstimates(guide, interview).map((each) => ({
+    ...each,
+    ...compareEstimate(each, interview),
+  }))
   const count = rows.filter(({ isClose }) => isClose).length
   return (
     <Section title="Estimates" result={`${count} of ${rows.length} within a factor of ${TOLERANCE}`}>

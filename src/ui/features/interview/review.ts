@@ -13,6 +13,7 @@ export type Verdict =
 
 /** An estimate within this factor of the real figure is good enough to size a design. */
 export const TOLERANCE = 2
+const FIRST_RESIZED_VERSION = 5
 const ESTIMATION_LESSON = 'load/busy'
 const MULTIPLIERS: Readonly<Record<string, number>> = { '': 1, k: 1e3, m: 1e6 }
 const GIGABYTES: Readonly<Record<string, number>> = { mb: 1e-3, gb: 1, tb: 1e3, pb: 1e6 }
@@ -27,6 +28,19 @@ export function parseEstimate(typed: string, unit: string): number | null {
       : MULTIPLIERS[suffix.replace(/(req|ops)?\/s$|[rq]ps$|servers?$/, '')]
   const value = Number(digits) * factor!
   return value > 0 && Number.isFinite(value) ? value : null
+}
+
+/** A stored interview is compared with the figures that its candidate was asked for. */
+export function listAskedEstimates(
+  { estimates, formerEstimates }: InterviewGuide,
+  { board }: Interview,
+): readonly EstimateBrief[] {
+  const isOld = board !== null && Number(board.design.version) < FIRST_RESIZED_VERSION
+  if (!isOld || formerEstimates === undefined) return estimates
+  const facts = 'The challenge was smaller when you took this interview.'
+  return estimates.flatMap((each) =>
+    each.id in formerEstimates ? { ...each, facts, real: formerEstimates[each.id]! } : [],
+  )
 }
 
 export function compareEstimate({ id, real, unit }: EstimateBrief, { estimates }: Interview) {
@@ -67,7 +81,7 @@ export function listLessons(
     ...guide.followUps.filter(({ id }) => followUps.some((each) => each.id === id)),
     ...guide.clarifications.filter(({ id }) => findDiscovery(interview.exchanges, id) !== 'asked'),
   ].map(({ lesson }) => lesson)
-  if (guide.estimates.some((each) => !compareEstimate(each, interview).isClose))
+  if (listAskedEstimates(guide, interview).some((each) => !compareEstimate(each, interview).isClose))
     misses.push(ESTIMATION_LESSON)
   const count = (lesson: string) => misses.filter((each) => each === lesson).length
   return [...new Set(misses)].toSorted((a, b) => count(b) - count(a))

@@ -9,6 +9,7 @@ import { AUDIT, DATA_LOSS, DOUBLE_CHARGE, LATE_CHARGE, PROVIDER_OUTAGE } from '.
 export const charges: Guide = {
   prompt: 'Design the service that takes a shop’s card payments through an external provider.',
   audience: '100 million daily customers',
+  formerEstimates: { average: 30, storage: 946, capacity: 800 },
   clarifications: {
     once: {
       ...DOUBLE_CHARGE,

@@ -8,6 +8,7 @@ import { DATA_LOSS, DOUBLE_BOOKING, LOST_RESPONSE } from './topics.ts'
 export const dispatch: Guide = {
   prompt: 'Riders see nearby drivers on a map. Design what happens when a rider requests the nearest one.',
   audience: '40 million daily riders',
+  formerEstimates: { average: 40, peak: 80, storage: 1_261, capacity: 800 },
   clarifications: {
     race: {
       ...DOUBLE_BOOKING,

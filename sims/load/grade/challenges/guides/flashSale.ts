@@ -9,6 +9,7 @@ import { DATA_LOSS, LOST_RESPONSE, OVERSELLING } from './topics.ts'
 export const flashSale: Guide = {
   prompt: 'A shop sells limited items in flash sales. Design what happens when a customer presses Buy.',
   audience: '200 million daily users',
+  formerEstimates: { average: 40, peak: 80, storage: 1_261, capacity: 800 },
   clarifications: {
     race: {
       ...OVERSELLING,

@@ -1,6 +1,6 @@
 // The format of an interviewer's guide.
 
-import type { RubricRow, Topic } from '../../../../../src/kit/challenge/brief.ts'
+import type { InterviewGuide, RubricRow, Topic } from '../../../../../src/kit/challenge/brief.ts'
 import type { Requirement } from '../../challenge.ts'
 
 export interface Guide {
@@ -11,6 +11,7 @@ export interface Guide {
   /** By the id of the requirement that stays hidden until the candidate asks. */
   readonly clarifications: Readonly<Record<string, Clarification>>
   readonly followUps: readonly FollowUp[]
+  readonly formerEstimates?: NonNullable<InterviewGuide['formerEstimates']>
   readonly rubric: readonly RubricRow[]
 }
 

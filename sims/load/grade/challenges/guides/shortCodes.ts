@@ -9,6 +9,7 @@ import { CLOCKS, COLLISIONS, DATA_LOSS } from './topics.ts'
 export const shortCodes: Guide = {
   prompt: 'Design a service that turns a URL into a short code, and the code back into the URL.',
   audience: '100 million daily users',
+  formerEstimates: { average: 100, peak: 260, storage: 1_261, capacity: 800 },
   clarifications: {
     unique: {
       ...COLLISIONS,

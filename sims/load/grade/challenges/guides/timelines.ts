@@ -11,6 +11,7 @@ export const timelines: Guide = {
   prompt:
     'Design a feed of posts by the people a user follows. A post goes to its author’s list, and a read loads the reader’s own feed, unless the step sets “For each”.',
   audience: '50 million daily users',
+  formerEstimates: { average: 53, peak: 253, storage: 63, capacity: 800 },
   clarifications: {
     celebrity: {
       ...FAN_OUT,
