@@ -96,6 +96,14 @@ test('a thousand times the load samples a small run, until it is undone or far l
   expect((await lab.seek({ row: frame.row })).frame.fingerprint).toBe(frame.fingerprint)
 })
 
+test('a run plays on after a move that leaves it far fewer events before the playhead', async () => {
+  const lab = await run(small('rate=300/s'))
+  await playFor(lab, 9)
+  await lab.setLoad(300_000)
+  const { trouble, frame } = await playFor(lab, 0.5)
+  expect([trouble, frame.atUs]).toEqual([null, 10.5 * S])
+})
+
 test('a spike and the slider multiply, and nothing caps them', async () => {
   const lab = await run(small())
   await lab.setLoad(4_000)

@@ -237,10 +237,11 @@ export class Recording {
     const { trace } = this.timeline
     const us = Math.min(wantedUs, this.endUs)
     const latest = trace.rowAt(us)
-    const hasCome = row <= latest && (row < 0 || trace.atUs(row) <= us)
+    // Reading a row that the run does not have would allocate its page, and make those before it look evicted.
+    if (row > latest) return { row: latest, us }
     const ownUs = row < 0 ? 0 : trace.atUs(row)
     const isLast = row + 1 >= trace.rows || trace.atUs(row + 1) > us || ownUs === us
-    return hasCome && isLast ? { row, us } : { row: latest, us }
+    return ownUs <= us && isLast ? { row, us } : { row: latest, us }
   }
 
   /** Returns the world at the playhead. The returned world is valid only until the next call. */
