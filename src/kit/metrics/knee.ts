@@ -34,11 +34,13 @@ export interface ComponentLoad {
   readonly autoscaling?: { readonly servers: number; readonly isAboveTarget: boolean }
 }
 
-interface Imbalance {
+export interface Imbalance {
   /** The busiest server and any that are nearly as busy, busiest first. `role` is "primary" or "leader". */
   readonly hot: readonly {
     readonly server: string
     readonly role: string | null
+    /** The real servers that it stands for. Above 1 only in a sampled run. */
+    readonly count: number
     readonly utilization: number
   }[]
   readonly others: {

@@ -2,7 +2,7 @@
 
 import { listNodes } from '../account/reachability.ts'
 import { formatThousands } from '../util/result.ts'
-import { type ComponentLoad, type Knee, type LoadPoint, MAX_LOAD_PER_S } from './knee.ts'
+import { type ComponentLoad, type Imbalance, type Knee, type LoadPoint, MAX_LOAD_PER_S } from './knee.ts'
 
 export const KNEE_COLUMNS = ['Load', 'Goodput', 'Errors', 'p99', 'Backlog', 'Tightest resource'] as const
 
@@ -96,16 +96,21 @@ function describeImbalance({ most, over, bottleneck }: Knee): readonly string[] 
   const tightest = over === null ? most?.boxes[0] : bottleneck
   if (tightest?.imbalance === undefined) return []
   const { hot, others } = tightest.imbalance
-  const names = listNodes(hot.map(({ server, role }) => (role === null ? server : `${server} (${role})`)))
+  const names = listNodes(hot.map(nameHotServer))
   const range = [...new Set([hot.at(-1)!, hot[0]!].map(({ utilization }) => formatShare(utilization)))]
   const [mean, max] = [others.meanUtilization, others.maxUtilization].map(formatShare)
   const rest =
     others.count === 1
       ? `server is at ${mean}`
-      : `${others.count} servers average ${mean}${max === mean ? '' : ` (at most ${max})`}`
+      : `${formatThousands(others.count)} servers average ${mean}${max === mean ? '' : ` (at most ${max})`}`
   return [
     `Load on ${tightest.box} is uneven: ${names} ${hot.length === 1 ? 'is' : 'are'} at ${range.join(' to ')}, while the other ${rest}.`,
   ]
+}
+
+function nameHotServer({ server, role, count }: Imbalance['hot'][number]): string {
+  const notes = [role, count > 1 && `stands for ${formatThousands(count)} servers`].filter(Boolean)
+  return notes.length === 0 ? server : `${server} (${notes.join(', ')})`
 }
 
 function describeAutoscaling({ most, over, bottleneck }: Knee): readonly string[] {

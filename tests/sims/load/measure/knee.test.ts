@@ -8,6 +8,7 @@ import { kneeOf, type LoadPoint } from '../../../../src/kit/metrics/knee.ts'
 import { describeKnee } from '../../../../src/kit/metrics/kneeText.ts'
 import { findKnee } from '../../../../src/lab/explain/knee.ts'
 import { tries } from '../../../effort.ts'
+import { designOf, measureLoad } from '../sampling/measure.ts'
 
 const scenario = sim.scenarios.find(({ id }) => id === 'load/own')!
 const documentWith = (line: string) => ({ ...stockDocument({ sim, scenario }), v: 3 as const, line })
@@ -85,6 +86,17 @@ test('a hot shard is named, with the load on the other shards', () => {
   expect(describeKnee(knee).join(' ')).toMatch(
     /uneven: db\d+ is at \d+%, while the other 15 servers average \d\d%/,
   )
+})
+
+test('a sampled run counts and averages the real shards', () => {
+  const design = designOf(`sample 1:2000; users: users [rate=400k/s, keys=1B]
+    db: database [shards=100, workers=8, service-time=0.4ms]; users -> db`)
+  const point = measureLoad(design, 400_000)
+  const { hot, others } = point.boxes[0]!.imbalance!
+  expect(hot).toMatchObject([{ server: 'db1', count: 1 }])
+  expect(others.count).toBe(99)
+  // A shard serves 20,000 req/s.
+  expectNear(20_000 * (hot[0]!.utilization + 99 * others.meanUtilization), point.inTime)
 })
 
 test.each([

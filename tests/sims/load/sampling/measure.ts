@@ -30,13 +30,18 @@ export function measure(world, fromS, toS) {
   return { ...measureBetween(before, mark(world)), violations: world.violations }
 }
 
-/** The capacity search, from the given loads. */
-export function findLimit(design, loads) {
+/** One point of the capacity search. */
+export function measureLoad(design, load) {
   const { scenario } = placeOf(OWN, { design })
   const run = (topology) => createWorld({ ...specOf({ ...scenario, topology }), observer: null })
+  return sim.underLoad.measure(scenario.topology, load, run)
+}
+
+/** The capacity search, from the given loads. */
+export function findLimit(design, loads) {
   const points = []
   for (let load = nextLoad(loads, points); load !== null; load = nextLoad(loads, points))
-    points.push(sim.underLoad.measure(scenario.topology, load, run))
+    points.push(measureLoad(design, load))
   const { most, bottleneck } = kneeOf(points)
   return { perS: most?.targetPerS ?? 0, bottleneck: bottleneck && `${bottleneck.box} ${bottleneck.resource}` }
 }
