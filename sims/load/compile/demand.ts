@@ -56,6 +56,18 @@ function listKeyRanges(keys: number): KeyRange[] {
   return ranges.map((each) => ({ ...each, share: each.share / total }))
 }
 
+/** The fraction of the requests that go to the busiest of the shards or partitions that split these keys. */
+export function hottestShareOf(keys: number, units: number): number {
+  const loads = new Map<number, number>()
+  let spread = 0
+  for (const { first, count, share } of listKeyRanges(keys)) {
+    const unit = mix(first) % units
+    if (count === 1) loads.set(unit, (loads.get(unit) ?? 0) + share)
+    else spread += (count * share) / units
+  }
+  return Math.max(1 / units, spread + (max(loads.values()) ?? 0))
+}
+
 /** Limits estimates to one flow. */
 interface Scope {
   readonly flow: Flow
@@ -190,19 +202,6 @@ export class Estimates {
       return sum + (cached * share * share * demand.reads) / (share * (demand.reads + writes) + expiries)
     }, 0)
     return Math.min(reachable, Number(cache.options.hitRate ?? 1))
-  }
-
-  /** The fraction of a sharded database's requests that go to its busiest shard. */
-  hottestShareOf(store: Component): number {
-    const loads = new Map<number, number>()
-    const shards = countUnits(store)
-    let spread = 0
-    for (const { first, count, share } of listKeyRanges(this.demandOf(store).keys)) {
-      const shard = mix(first) % shards
-      if (count === 1) loads.set(shard, (loads.get(shard) ?? 0) + share)
-      else spread += (count * share) / shards
-    }
-    return Math.max(1 / shards, spread + (max(loads.values()) ?? 0))
   }
 
   /** The mean latency of a call, assuming no queueing and no cache misses. */

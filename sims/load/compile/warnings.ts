@@ -15,13 +15,14 @@ import {
   type Notice,
   warning,
 } from '../../../src/design/index.ts'
+import { actionOf } from '../../../src/design/operations.ts'
 import { hasBrokers, isPubSub } from '../../../src/design/stream.ts'
 import { exp, pluralize } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'
 import { checkChangedKeyspaces } from './changeKeyspace.ts'
 import { countUnits, hasStrictSync } from './databases.ts'
 import { callOptionsInEffect, type Wired } from './defaults.ts'
-import { type Estimates, totalOf } from './demand.ts'
+import { type Estimates, hottestShareOf, totalOf } from './demand.ts'
 import { hasFlows } from './flowCalls.ts'
 import { checkCapture, findFlowWarnings } from './flowWarnings.ts'
 import { checkIdleOptions } from './idleOptions.ts'
@@ -87,8 +88,9 @@ const checkCapacity: Rule = ({ component, label, incoming, outgoing, estimates, 
     component.kind === 'store' &&
     countUnits(component) > 1 &&
     !wired.design.components.some(({ kind }) => isCacheKind(kind))
-  const hottest = isSharded && wired.design.slice === 1 ? demand * estimates.hottestShareOf(component) : 0
-  const perServer = capacity / countUnits(component)
+  const [{ keys }, shards] = [estimates.demandOf(component), countUnits(component)]
+  const hottest = isSharded && wired.design.slice === 1 ? demand * hottestShareOf(keys, shards) : 0
+  const perServer = capacity / shards
   return [
     limit < offered &&
       `${label} gets ${formatRate(offered)} but admits ${formatRate(limit)}, so it rejects ${percent(1 - limit / offered)} of them.`,
@@ -96,16 +98,30 @@ const checkCapacity: Rule = ({ component, label, incoming, outgoing, estimates, 
       `${label} needs ${formatRate(demand)} and can serve ${formatRate(capacity)}, so ${effect}. ${adviseScaling(component)}.`,
     demand < capacity &&
       hottest >= perServer &&
-      `The hottest shard of ${label} needs ${formatRate(hottest)} and can serve ${formatRate(perServer)}.`,
+      `The hottest shard of ${label} needs ${formatRate(hottest)} and can serve ${formatRate(perServer)}.${blameFewKeys(keys, shards)}`,
     ...(component.kind === 'log' && !isPubSub(component)
-      ? outgoing.map((wire) => checkPartitions(wire, estimates))
+      ? outgoing.map((wire) => checkPartitions(wire, estimates) || checkHotPartition(wire, estimates, wired))
       : []),
   ]
 }
 
+/** As many keys as a large product has. Even then, the hottest one gets 5% of the requests. */
+const MANY_KEYS = 1e9
+
+/** Returns a further sentence if many keys would at least halve the load on the hottest shard or partition. */
+function blameFewKeys(keys: number, units: number): string {
+  return hottestShareOf(keys, units) < 2 * hottestShareOf(MANY_KEYS, units)
+    ? ''
+    : ` The workload has only ${pluralize(keys, 'key')}. Raise the number of keys if the real one has more.`
+}
+
+function countPartitions(log: Component, estimates: Estimates): number {
+  return estimates.number(log, 'partitions') * (hasBrokers(log) ? 1 : log.count)
+}
+
 /** A partition is processed one record at a time, however many consumers there are. */
 function checkPartitions({ from, targets: [consumer] }: Wire, estimates: Estimates): string | false {
-  const partitions = estimates.number(from, 'partitions') * (hasBrokers(from) ? 1 : from.count)
+  const partitions = countPartitions(from, estimates)
   const perS = (partitions * S) / estimates.responseUs(consumer!)
   const demand = totalOf(estimates.demandOf(consumer!))
   const isTighter = perS < (estimates.capacityOf(consumer!) ?? 0)
@@ -113,6 +129,25 @@ function checkPartitions({ from, targets: [consumer] }: Wire, estimates: Estimat
     isTighter &&
     demand >= perS &&
     `${labelOf(from)} gets ${formatRate(demand)}, but ${labelOf(consumer!)} can process ${formatRate(perS)} from ${pluralize(partitions, 'partition')}. Add partitions.`
+  )
+}
+
+/** The records of one key share a partition, so more partitions or consumers do not help a hot key. */
+function checkHotPartition(
+  { from, targets: [consumer] }: Wire,
+  estimates: Estimates,
+  { design }: Wired,
+): string | false {
+  const { keys, fanOut } = estimates.demandOf(from)
+  const demand = totalOf(estimates.demandOf(consumer!))
+  // Actions, new keys and fan-out do not follow the workload's key popularity.
+  const hasOwnKeys = fanOut > 1 || design.flows?.some((flow) => actionOf(flow) || flow.options.newKeys)
+  if (hasOwnKeys || design.slice > 1 || demand >= capacityOf(consumer!, estimates)) return false
+  const partitions = countPartitions(from, estimates)
+  const [hottest, perS] = [demand * hottestShareOf(keys, partitions), S / estimates.responseUs(consumer!)]
+  return (
+    hottest >= perS &&
+    `The hottest partition of ${labelOf(from)} gets ${formatRate(hottest)}, but ${labelOf(consumer!)} can process ${formatRate(perS)} from one partition.${blameFewKeys(keys, partitions)}`
   )
 }
 

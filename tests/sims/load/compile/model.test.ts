@@ -89,6 +89,13 @@ test.each([
   ],
   ['users -> kafka (2 partitions) -> worker x10 (50ms)', /can process 40 req\/s from 2 partitions/],
   ['users (2500/s) -> db (4 shards)', /^The hottest shard of db/],
+  ['users (1M req/s) -> db (200 shards, 8 workers, 0.4ms)', /^The hottest shard of db .* only 100 keys/],
+  ['users (1M req/s, 1B keys) -> db (200 shards, 8 workers, 0.4ms)', /^The hottest shard of db (?!.*keys)/],
+  // The hottest key gets 1 / (ln(10^8) + 0.58) = 5.3% of the records, and its partition a thousandth of the rest.
+  [
+    'users (100k req/s, 100M keys, 100% writes) -> kafka (1000 partitions) -> worker x200 (8 workers, 4ms)',
+    /^The hottest partition of kafka gets 5,[34]\d\d req\/s, but worker can process 250 req\/s (?!.*keys)/,
+  ],
   ['users -> rate limiter (10/s) -> api', /rejects 90%/],
   ['users (5/s) -> api -[timeout 100ms]-> db (300ms)', /^api waits 100ms for db, which takes 300ms/],
   ['users -[timeout 500ms]-> api -[timeout 2s]-> db', /but api waits 2s for db. users gives up first/],
@@ -123,6 +130,7 @@ test.each([
   'users (1000/s) -> lb -> api x8 -> redis; api -> db',
   'users (1000/s) -> cdn -> api x2 -> db',
   'users -> api -> kafka -> worker -> s3',
+  'users (1000/s, no keys) -> kafka (32 partitions) -> worker x4 (8 workers, 10ms)',
 ])('%s gets no warning, and works', (text) => {
   expect(warningsOf(text)).toEqual([])
   const { wanted, failed } = run(text, 3).memoryOf('users')
