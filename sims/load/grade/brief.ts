@@ -6,7 +6,6 @@ import {
   type Component,
   componentOptions,
   type Figure,
-  formatOption,
 } from '../../../src/design/index.ts'
 import { KINDS, kindSpecOf } from '../../../src/design/kinds.ts'
 import { withOldCapacity } from '../../../src/design/migrate.ts'
@@ -18,6 +17,7 @@ import type { Challenge, Given, Limit, Metric, Requirement } from './challenge.t
 import { MANAGED_NODES } from './cost.ts'
 import { DEFAULT_DEADLINE_S } from './drill.ts'
 import { METRICS } from './metrics.ts'
+import { describeOption } from './optionText.ts'
 import { componentOf, sampleOfChallenge, serverOf, workloadOf } from './roles.ts'
 
 const PREPOSITIONS: Partial<Record<Metric, string>> = {
@@ -136,7 +136,7 @@ function describeOptions(component: Component): string {
   const { options, placement } = component
   const specs = componentOptions(component).filter(({ key }) => key in options)
   return [
-    ...specs.map((spec) => formatOption(spec, options[spec.key]!)),
+    ...specs.map((spec) => describeOption(spec, options[spec.key]!)),
     ...placement.map(({ region }) => `in ${region}`),
   ].join(', ')
 }

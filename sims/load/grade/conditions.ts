@@ -5,7 +5,6 @@ import {
   type Component,
   componentOptions,
   type Design,
-  formatOption,
   isCacheKind,
   normalize,
   type Options,
@@ -24,6 +23,7 @@ import { wireDesign } from '../compile/wiring.ts'
 import { fixActionFlows } from './actionFlows.ts'
 import type { Challenge } from './challenge.ts'
 import { copyFlows, fixFlows, renameUsers } from './flowTraffic.ts'
+import { describeOption } from './optionText.ts'
 import {
   componentOf,
   findGiven,
@@ -236,6 +236,6 @@ function describeValues(component: Component, wired: Wired): Map<string, string>
     // The capacity is omitted, because it is derived from the worker count and the service time.
     ...componentOptions(component)
       .filter(({ key }) => key in values && key !== 'capacity' && !isPerFlow(key))
-      .map((spec): [string, string] => [spec.key, formatOption(spec, values[spec.key]!)]),
+      .map((spec): [string, string] => [spec.key, describeOption(spec, values[spec.key]!)]),
   ])
 }

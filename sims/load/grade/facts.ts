@@ -53,6 +53,11 @@ export function toRealCount({ graded }: Span, count: number): number {
   return count * sampleOfChallenge(graded.challenge)
 }
 
+/** Rounds down, to match the clock in the sandbox. */
+export function formatTime(us: number): string {
+  return `${(Math.floor(us / 100_000) / 10).toFixed(1)} s`
+}
+
 /** Lists the facts, and then the faults that the drill injected. The component defaults to the first fault's target. */
 export function withFaults({ strikes }: Span, facts: readonly Fact[], component?: string): Finding {
   const faults = [...new Set(strikes.flatMap(({ text }) => text || []))]
@@ -94,7 +99,7 @@ function observe(span: Span, names: readonly string[]) {
   const average =
     busy && busy.utilization < BUSY ? `, and ${busy.name} averaged ${percent(busy.utilization)}%` : ''
   const facts: Fact[] = [
-    calls.length > 0 && `Failed calls: ${joinWithAnd(counts)}.`,
+    calls.length > 0 && `Failed calls up to ${formatTime(span.to.atUs)}: ${joinWithAnd(counts)}.`,
     busy ? `${busy.busiest} was ${percent(busy.peakUtilization)}% busy${average}.` : null,
     describeOpenBreaker(span, (callee) => names.includes(callee)),
   ]
@@ -120,6 +125,8 @@ export function reportErrors(span: Span, errors: readonly Request[]): Finding {
     .map(([outcome, all]) => `${pluralize(toRealCount(span, all.length), 'request')} ${outcome}`)
   const faultUs = strikes[0]?.atUs ?? 0
   const earlier = run.requests.filter(({ why, endUs }) => why !== '' && endUs! <= faultUs).length
+  // Requests count by when they were sent, and calls by when they failed.
+  const later = errors.filter(({ endUs }) => endUs === null || endUs > to.atUs).length
   const outage = findOutageSince(run.truth.ledger.tally, run, span.from.atUs)
   const has = (reason: FailureReason) => errors.some(({ why }) => why === reason)
   const { facts, component } = observe(span, listAwaited(span))
@@ -127,6 +134,8 @@ export function reportErrors(span: Span, errors: readonly Request[]): Finding {
     span,
     [
       `${joinWithAnd(outcomes)}.`,
+      later > 0 &&
+        `${formatThousands(toRealCount(span, later))} of them were still waiting at ${formatTime(to.atUs)}.`,
       outage !== undefined && `${describeOutage(outage)}.`,
       earlier > 0 &&
         `${pluralize(toRealCount(span, earlier), 'request')} had already failed before the first fault.`,

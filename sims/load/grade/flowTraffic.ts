@@ -7,7 +7,6 @@ import {
   type Component,
   type Design,
   findComponent,
-  formatOption,
   isQueueKind,
   labelOf,
   type Options,
@@ -17,6 +16,7 @@ import { actionOf } from '../../../src/design/operations.ts'
 import { FLOW_DEFAULTS, FLOW_OPTIONS } from '../../../src/design/options/flows.ts'
 import { isSameJson } from '../../../src/kit/index.ts'
 import { connectionOf, reachableHops } from '../compile/flowCalls.ts'
+import { describeOption } from './optionText.ts'
 import { listUsers } from './roles.ts'
 export interface FixedFlows {
   readonly flows: readonly Flow[]
@@ -101,7 +101,7 @@ function describeChanges(design: Design, before: Flow, after: Flow): string[] {
   const was: Options = { ...FLOW_DEFAULTS, ...before.options, writes: writeShareOf(design, before) }
   const is: Options = { ...FLOW_DEFAULTS, ...after.options }
   const changed = FLOW_OPTIONS.filter(({ key }) => was[key] !== is[key])
-  const list = (values: Options) => changed.map((spec) => formatOption(spec, values[spec.key]!)).join(', ')
+  const list = (values: Options) => changed.map((spec) => describeOption(spec, values[spec.key]!)).join(', ')
   const flow = `The flow “${after.name}”`
   return [
     ...(changed.length === 0 ? [] : [`${flow} runs with ${list(is)} instead of ${list(was)}.`]),

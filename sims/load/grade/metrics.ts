@@ -13,6 +13,7 @@ import { type DrillRun, SAMPLES_PER_S } from './drill.ts'
 import { measureActiveServers, measureOutdated } from './effects.ts'
 import {
   describeOpenBreaker,
+  formatTime,
   observeBacklog,
   reportErrors,
   reportLatency,
@@ -95,8 +96,6 @@ function describeSampling({ graded }: Span, { metric }: Limit): string {
 }
 
 function describeMethod({ run, from, to, deadlineUs }: Span, { metric, afterS }: Limit): string {
-  // Times are rounded down, to match the clock in the sandbox.
-  const formatTime = (us: number) => `${(Math.floor(us / 100_000) / 10).toFixed(1)} s`
   const start = afterS ? `${formatTime(from.atUs)} (${afterS} s into the drill)` : formatTime(from.atUs)
   const window = `from ${start} to ${formatTime(to.atUs)}`
   if (metric in INVARIANTS) return `Counted from what users were told, up to ${formatTime(run.nowUs)}.`

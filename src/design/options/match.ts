@@ -213,11 +213,11 @@ export function formatValue(spec: Pick<OptionSpec, 'type' | 'choices' | 'zero'>,
 }
 
 /** Formats an option in its standard spelling, which `matchOptions` parses back to the same value. */
-export function formatOption(spec: OptionSpec, value: OptionValue): string {
+export function formatOption(spec: OptionSpec, value: OptionValue, formatAmount = formatQuantity): string {
   const choice = spec.choices.find((each) => each.value === value)
   if (choice !== undefined) return choice.spellings[0] ?? choice.title
   if (value === 0 && spec.zero) return spec.zeroSpellings[0]!
-  const amount = typeof value === 'number' ? formatQuantity(spec.type as NumberType, value) : String(value)
+  const amount = typeof value === 'number' ? formatAmount(spec.type as NumberType, value) : String(value)
   const spelling = spec.spellings[0]!
   const isSingular = value === 1 && spec.type === 'count'
   return (isSingular ? spelling.replace(/(#.*)ies$/, '$1y').replace(/(#.*)s$/, '$1') : spelling).replace(

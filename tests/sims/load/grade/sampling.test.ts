@@ -10,6 +10,7 @@ import { readRun } from '../../../../src/document/links/link.ts'
 import { registryWith } from '../../../../src/document/registry.ts'
 import { createLocalRunner } from '../../../../src/lab/tools/pool/local.ts'
 import { requestGrade } from '../../../../src/lab/tools/pool/requestGrade.ts'
+import { briefOf } from './grading.ts'
 
 const USERS = 'users: users [rate=50000/s, writes=50%, keys=1000000]'
 const CHALLENGE: Challenge = {
@@ -78,6 +79,20 @@ test.each([
     max: 0,
   })
   expect(explanation).toMatch(new RegExp(victim))
+})
+
+test('failed requests are the failed calls of users, plus those that still waited when the drill ended', async () => {
+  const line = textOf(40).replace('users -> lb ->', 'users -> lb [timeout=500ms]; lb ->')
+  const fault: Fault = { kind: 'pause', target: 'database', isWhole: true }
+  const { explanation } = await drill(line, [fault], { metric: 'errorRate', max: 0 })
+  const read = (pattern: RegExp) => Number(explanation!.match(pattern)![1]!.replaceAll(',', ''))
+  const waiting = read(/([\d,]+) of them/)
+  expect(waiting / 25_000).toBeCloseTo(1, 0)
+  expect((waiting + read(/([\d,]+) from users/)) / read(/^([\d,]+) requests/)).toBeCloseTo(1, 1)
+})
+
+test('a brief separates the thousands of its workload', async () => {
+  expect((await briefOf('load/home-page')).workload.join()).toContain('20,000 req/s')
 })
 
 test('a fault on a whole tier reaches its simulated nodes, and its link opens', async () => {
