@@ -17,6 +17,8 @@ export interface EventRef {
 export interface RecordedReason {
   /** One present-tense sentence without a full stop. Requests with the same cause have the same text. */
   readonly text: string
+  /** If `text` names one server: the same cause, said of its whole component. */
+  readonly partOf?: string
   readonly atUs: number
   /** The resource that was at its limit at `atUs`. */
   readonly exhausted?: { readonly node: string; readonly resource: string }

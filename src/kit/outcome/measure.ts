@@ -254,10 +254,16 @@ function explainAll({ count, explanation, otherCauses, events = [] }: Incidents)
   )
 }
 
+/** A server's reason is counted with its component's, if that occurs too. */
 function countReasons(events: readonly Incident[]): CauseCounts {
   const counts: Record<string, number> = {}
-  for (const { reason, streak } of events)
-    if (reason) counts[`${reason.text}.`] = (counts[`${reason.text}.`] ?? 0) + (streak?.count ?? 1)
+  const texts = new Set(events.flatMap(({ reason }) => reason?.text ?? []))
+  for (const { reason, streak } of events) {
+    if (!reason) continue
+    const { text, partOf = text } = reason
+    const sentence = `${texts.has(partOf) ? partOf : text}.`
+    counts[sentence] = (counts[sentence] ?? 0) + (streak?.count ?? 1)
+  }
   return counts
 }
 

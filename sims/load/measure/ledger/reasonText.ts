@@ -27,18 +27,22 @@ export function nodeOf({ nodes }: Pick<View, 'nodes'>, id: NodeId): NodeView {
 
 export function describeReason(view: View, cause: Cause): RecordedReason {
   const { node, resource, failedOpen, atUs } = cause
-  const text = describeCause(view, cause)
   const isOverload = failedOpen !== undefined && Boolean(resource)
-  return {
-    text: isOverload
+  const complete = (text: string) =>
+    isOverload
       ? `${boxPlan(nodeOf(view, failedOpen)).box} fails open, and ${text[0]!.toLowerCase()}${text.slice(1)}`
-      : text,
+      : text
+  const text = complete(describeCause(view, cause))
+  const partOf = resource ? complete(describeCause(view, cause, true)) : text
+  return {
+    text,
+    ...(partOf !== text && { partOf }),
     atUs,
     ...(resource && { exhausted: { node, resource } }),
   }
 }
 
-function describeCause(view: View, cause: Cause): string {
+function describeCause(view: View, cause: Cause, namesComponent = false): string {
   const { why, resource, callee } = cause
   const node = nodeOf(view, cause.node)
   const { box, hangs } = boxPlan(node)
@@ -49,7 +53,7 @@ function describeCause(view: View, cause: Cause): string {
       if (hangs) return describeHang(node)
       if (!resource)
         return describeGroup(view, node) ?? describeRejection(node, why === 'full' ? why : 'expired')
-      return describeQueue(view, node as Server, resource, why === 'full')
+      return describeQueue(view, node as Server, resource, why === 'full', namesComponent)
     case 'delayed':
       return `${box} delays requests ${boxPlan(node).limit > 0 ? 'to keep its rate limit' : 'by its latency'}`
     case 'work':
@@ -95,6 +99,7 @@ export function describeQueue(
   server: Server,
   resource: Resource,
   isFull = false,
+  namesComponent = false,
 ): string {
   const plan = boxPlan(server)
   if (plan.isServerless)
@@ -105,7 +110,7 @@ export function describeQueue(
     boxPlan(each).box === plan.box &&
     each.memory !== null &&
     lengthOf(each.memory.queue) + queuedRequestCount(each.memory) > 0
-  const isShared = serversBehind(server, server.memory) > 1 || view.nodes.some(isQueueing)
+  const isShared = namesComponent || serversBehind(server, server.memory) > 1 || view.nodes.some(isQueueing)
   const owned = `${isShared ? '' : 'its '}${pluralize(plan[resource], resource.slice(0, -1))}${isShared ? ' per server' : ''}`
   const awaited = resource === 'threads' && findAwaited(server.memory)
   const name = isShared ? plan.box : server.id

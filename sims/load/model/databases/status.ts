@@ -1,7 +1,7 @@
 // The current state of each replicated database: its leader and its replication lag.
 
 import { boxPlan, type ShardPlan } from '../../../../src/design/plan.ts'
-import { majoritySize, type NodeId } from '../../../../src/kit/index.ts'
+import { formatThousands, majoritySize, type NodeId } from '../../../../src/kit/index.ts'
 import type { DatabaseName, NodeView } from '../../system.ts'
 import { CURSOR_PREFIX } from '../changes/feed.ts'
 import { isReplicated } from '../roles.ts'
@@ -27,12 +27,20 @@ export function listShards(nodes: readonly NodeView[]): readonly ShardStatus[] {
   const servers = nodes.filter(isReplicated)
   const firsts = servers.filter((node) => boxPlan(node).shard!.members[0] === node.id)
   return firsts.map((first) => {
-    const { box, shard } = boxPlan(first)
+    const { box, shard, standsFor = 1 } = boxPlan(first)
     const siblings = firsts.filter((each) => boxPlan(each).box === box)
-    const name = siblings.length === 1 ? box : `shard ${siblings.indexOf(first) + 1} of ${box}`
+    const name =
+      siblings.length === 1 ? box : `${nameShard(siblings.indexOf(first) + 1, standsFor)} of ${box}`
     const members = servers.filter(({ id }) => shard!.members.includes(id))
     return { box, name, plan: shard!, members, leader: highest(members, leaderTermOf) }
   })
+}
+
+/** In a sampled run, one simulated shard can stand for a group of real ones. */
+function nameShard(number: number, standsFor: number): string {
+  return standsFor === 1
+    ? `shard ${number}`
+    : `each of the ${formatThousands(standsFor)} shards in group ${number}`
 }
 
 export function leaderTermOf(node: Server): number {

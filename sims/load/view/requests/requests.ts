@@ -1,7 +1,7 @@
 // Request tracing: the path of one request, the latency breakdown of recent requests, and why the slowest ones are
 // slow.
 
-import { group } from 'd3-array'
+import { greatest, group } from 'd3-array'
 import { boxPlan } from '../../../../src/design/plan.ts'
 import {
   type Fact,
@@ -113,7 +113,7 @@ function choose(
 ): Request | null {
   switch (which) {
     case 'typical':
-      return bySpeed(ended)[ended.length >> 1] ?? null
+      return findTypical(ended)
     case 'slowest':
       return bySpeed(ended).at(-1) ?? null
     case 'refused':
@@ -125,6 +125,14 @@ function choose(
         ? findRequest(context, which.atUs, (n) => n === which.id)
         : findWorst(context, which)
   }
+}
+
+/** The median request of those with the usual outcome: success, or the most common failure if most requests fail. */
+function findTypical(ended: readonly Request[]): Request | null {
+  const failed = ended.filter(({ why }) => why !== '')
+  const usual = 2 * failed.length > ended.length ? failed : ended.filter(({ why }) => why === '')
+  const alike = greatest(group(usual, ({ why }) => why).values(), ({ length }) => length) ?? []
+  return bySpeed(alike)[alike.length >> 1] ?? null
 }
 
 /** If no request ended in the period, the group's latest one was still waiting. */

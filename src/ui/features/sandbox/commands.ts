@@ -1,12 +1,13 @@
 // The sandbox's context menus for nodes, links and messages, and the command that each tool runs on those targets.
 
-import { group } from 'd3-array'
+import { group, range } from 'd3-array'
 import { split } from '../../../kit/chaos/partitions.ts'
 import type { Command, Link } from '../../../kit/engineTypes.ts'
 import type { Frame, MenuItem, RunInfo } from '../../../lab/run/frame.ts'
 import type { SandboxEdit } from '../../../lab/session/sandbox/picture.ts'
 import { areCut, linksBetween, nodeOf } from '../../actions/names.ts'
 import { listLinks, type StageItem, type StageLink } from '../../base/selectable.ts'
+import type { ListedServer } from './listedServers.ts'
 import { onMessage } from './moves.ts'
 
 /** A menu entry. If `tool` is set, the toolbar's Crash or Slow tool also triggers this entry. */
@@ -93,12 +94,28 @@ function nameServers(entry: Choice, items: readonly MenuItem[]): Choice {
 
 const MAX_LISTED_SERVERS = 6
 
-/** Merges the tool entries of a component's servers: first for all that offer the same one, then for each by itself. */
+/**
+ * Shortens a long list to one server of each supporting role, and main servers from the first to the last. In a sampled
+ * run, the first is the hottest shard and the last stands for ordinary ones.
+ */
+function pickServers<Server extends Pick<ListedServer, 'supportRole'>>(
+  servers: readonly Server[],
+): readonly Server[] {
+  if (servers.length <= MAX_LISTED_SERVERS) return servers
+  const byRole = group(servers, ({ supportRole }) => supportRole)
+  const main = byRole.get(undefined) ?? byRole.get(servers[0]!.supportRole)!
+  const supporting = [...byRole.values()].flatMap((same) => (same === main ? [] : same[0]!))
+  const count = Math.min(main.length, MAX_LISTED_SERVERS - supporting.length)
+  const step = (main.length - 1) / Math.max(1, count - 1)
+  return [...range(count).map((i) => main[Math.round(i * step)]!), ...supporting]
+}
+
+/** Merges the tool entries of a component's servers: first for all that offer the same one, then for single ones. */
 export function mergeChoices(
-  servers: readonly { readonly name: string; readonly choices: readonly Choice[] }[],
+  servers: readonly (Omit<ListedServer, 'id'> & { readonly choices: readonly Choice[] })[],
 ): Choice[] {
-  const entries = servers.flatMap(({ name, choices }) =>
-    choices.flatMap((each) => (each.tool ? { name, ...each } : [])),
+  const entries = servers.flatMap(({ choices, ...server }) =>
+    choices.flatMap((each) => (each.tool ? { ...server, ...each } : [])),
   )
   return [...group(entries, ({ tool, isRepair }) => `${tool} ${isRepair}`).values()].flatMap((same) => {
     const { title, verb = title, tool } = same[0]!
@@ -112,7 +129,7 @@ export function mergeChoices(
       standsFor ? `${standsFor} (${name})` : name
     return [
       ...(same.length > 1 ? [{ title: `${verb} ${who}`, tool: tool!, does: { commands } }] : []),
-      ...same.slice(0, MAX_LISTED_SERVERS).map((one) => ({ ...one, title: `${verb} ${nameOf(one)}` })),
+      ...pickServers(same).map((one) => ({ ...one, title: `${verb} ${nameOf(one)}` })),
     ]
   })
 }

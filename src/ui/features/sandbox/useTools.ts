@@ -12,6 +12,7 @@ import { labelNodes } from '../../state/nodeLabels.ts'
 import { frameOfSide, listAffectedFrames, sharesActions } from '../../state/sides.ts'
 import { useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { type Choice, findMessage, listChoices, mergeChoices, partitionOf } from './commands.ts'
+import { listServersForMenu } from './listedServers.ts'
 
 export interface OpenMenu {
   readonly target: StageItem
@@ -68,8 +69,8 @@ export async function fetchChoices(
   const frame = frameOfSide(state, target.isCompared)
   if (isGroup(target)) {
     const { servers: ids, ...side } = target
-    const servers = ids.map(async (id) => ({
-      name: nameServer(frame, id),
+    const servers = listServersForMenu(frame, ids).map(async ({ id, ...server }) => ({
+      ...server,
       choices: await fetchChoices(workspace, { ...side, kind: 'node', id }, latencyUs),
     }))
     return mergeChoices(await Promise.all(servers))
@@ -81,11 +82,6 @@ export async function fetchChoices(
     does: { commands: [command] },
   }))
   return listChoices({ frame, run: state.run, latencyUs }, target, items).toSpliced(1, 0, ...repairs)
-}
-
-function nameServer({ flow, cluster }: LabState['frame'], id: string): string {
-  const replica = flow?.databases?.flatMap(({ shards }) => shards.flat()).find(({ node }) => node === id)
-  return nameWithRegion(id, cluster.map) + (replica?.kind === 'leader' ? `, the ${replica.role}` : '')
 }
 
 function perform({ lab }: Workspace, { title, does }: Choice): Promise<unknown> {

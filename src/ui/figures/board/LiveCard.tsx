@@ -18,6 +18,8 @@ const HIGH_LOAD = 0.8
 const MIN_SHOWN_QUEUE = 10
 /** A longer line needs the room of the icon. */
 const MAX_LINE_WITH_ICON = 10
+/** A longer headline needs smaller type. */
+const MAX_HEADLINE = 14
 const IDLE: CardStatus = {
   servers: [],
   load: '',
@@ -59,7 +61,11 @@ export function LiveCard({ card, status = IDLE, p99Us, children, ...attributes }
     >
       <b>{titleLines.join('\n')}</b>
       {details.length > 0 && <span>{details.join('\n')}</span>}
-      {isLarge && <strong>{isDown ? alarm : load}</strong>}
+      {isLarge && (
+        <strong data-long={(!isDown && load.length > MAX_HEADLINE) || undefined}>
+          {isDown ? alarm : load}
+        </strong>
+      )}
       <span className={isWarning ? 'flow-line flow-warning' : 'flow-line'} title={text}>
         {hasIcon && <KindIcon kind={kind} size={14} />}
         {text}

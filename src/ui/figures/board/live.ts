@@ -10,7 +10,7 @@ import { sumOverServers } from '../flow/weights.ts'
 
 export interface CardStatus {
   readonly servers: readonly BoxPicture[]
-  /** "52% busy", "80% hits" or "1,400 req/s". Empty if no server is working. */
+  /** "52% busy", "hottest 52% busy", "80% hits" or "1,400 req/s". Empty if no server is working. */
   readonly load: string
   readonly alarm: string | null
   readonly queued: number
@@ -45,7 +45,7 @@ export function readBoard(flow: FlowPicture, cluster: ClusterPicture): LiveBoard
     const boxes = views.map(({ box }) => box)
     return {
       servers: boxes,
-      load: database?.summary ?? describeLoad(views),
+      load: database?.summary ?? describeLoad(views, database?.shards.length),
       alarm: findAlarm(views, database),
       queued: sumOverServers(boxes, ({ waiting }) => waiting?.count),
       behind: sumOverServers(boxes, ({ backlog }) => backlog?.count),

@@ -111,12 +111,12 @@ function rankLines({ box, out, breaker }: ServerView): StatusLine[] {
  * lists unusual server states ("1 crashed, 2 ejected"), or the group's regions if no server is in such a state.
  */
 export function listGroupLines(
-  { servers }: Pick<FlowComponent, 'servers'>,
+  { servers, shards }: Pick<FlowComponent, 'servers' | 'shards'>,
   views: readonly ServerView[],
 ): string[] {
   const boxes = views.map(({ box }) => box)
   const waiting = sumOverServers(boxes, (box) => box.waiting?.count)
-  const figures = [describeLoad(views), waiting > 0 && `${formatCount(waiting)} waiting`]
+  const figures = [describeLoad(views, shards?.length), waiting > 0 && `${formatCount(waiting)} waiting`]
   const states = tally(views, ({ box, out, breaker }) =>
     box.status === 'up'
       ? ((out && OUT_STATES[out.reason]) ??
@@ -152,16 +152,20 @@ export function findAlarm(views: readonly ServerView[], database: FlowDatabase |
   )
 }
 
-/** The main figure of a component's working servers: a cache's hit rate, the utilization, or else the request rate. */
-export function describeLoad(views: readonly ServerView[]): string {
+/**
+ * The main figure of a component's working servers: a cache's hit rate, the utilization, or else the request rate.
+ * Without replication, each server of a database is a shard.
+ */
+export function describeLoad(views: readonly ServerView[], shardCount: number = views.length): string {
   const boxes = views.flatMap(({ box }) => (box.status === 'up' && !box.isStandby ? box : []))
   const hits = meanOverServers(boxes, ({ hitRate }) => hitRate)
   const mean = meanOverServers(boxes, ({ load }) => load)
   const percent = (share: number) => `${Math.min(100, Math.round(100 * share))}%`
   if (hits !== null && !boxes.some(({ isOverloaded }) => isOverloaded)) return `${percent(hits)} hits`
   // A database's nodes are not evenly loaded, so an average would hide a saturated primary or a hot shard.
-  if (mean !== null)
-    return `${percent(boxes[0]!.shape === 'store' ? Math.max(...boxes.map(({ load }) => load ?? 0)) : mean)} busy`
+  if (mean !== null && boxes[0]!.shape === 'store')
+    return `${shardCount > 1 ? 'hottest ' : ''}${percent(Math.max(...boxes.map(({ load }) => load ?? 0)))} busy`
+  if (mean !== null) return `${percent(mean)} busy`
   if (boxes[0]?.sent !== undefined) return `${boxes[0].sent} sent`
   if (boxes.every(({ perS }) => perS === undefined)) return boxes[0]?.lines[0]?.text ?? ''
   return `${formatCount(sumOverServers(boxes, ({ perS }) => perS))} req/s`

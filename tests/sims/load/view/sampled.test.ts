@@ -2,6 +2,7 @@
 
 import { sum } from 'd3-array'
 import { describe, expect, test } from 'vitest'
+import { listShards } from '../../../../sims/load/model/databases/status.ts'
 import { sim } from '../../../../sims/load/sim.ts'
 import { placeOf, stockDocument } from '../../../../src/document/document.ts'
 import { type Command, once } from '../../../../src/kit/index.ts'
@@ -11,7 +12,9 @@ import { eventLines } from '../../../../src/lab/explain/export/events.ts'
 import { chartsPicture } from '../../../../src/lab/run/charts/charts.ts'
 import { Recording } from '../../../../src/lab/run/recording/recording.ts'
 import { Explainer } from '../../../../src/lab/session/explainer.ts'
-import { findBottleneck, readBoard } from '../../../../src/ui/figures/board/live.ts'
+import { mergeChoices } from '../../../../src/ui/features/sandbox/commands.ts'
+import { listServersForMenu } from '../../../../src/ui/features/sandbox/listedServers.ts'
+import { findBottleneck, listServers, readBoard } from '../../../../src/ui/figures/board/live.ts'
 import { buildGraph } from '../../../../src/ui/figures/flow/graph.ts'
 import { OWN } from '../compile/running.ts'
 import { S } from '../running.ts'
@@ -90,6 +93,34 @@ describe('a design with 200 shards and 600 partitions', () => {
     expect(run.board.cards.get('api')!.alarm).toContain('80')
   })
 
+  test('says that the utilization of the database is that of its hottest shard', async () => {
+    const { cards } = (await running()).board
+    const peak = Math.max(...cards.get('db')!.servers.map(({ load }) => load ?? 0))
+    expect(cards.get('db')!.load).toBe(`hottest ${Math.min(100, Math.round(100 * peak))}% busy`)
+    expect(cards.get('api')!.load).not.toContain('hottest')
+  })
+
+  test('offers to crash the hottest primary, ordinary primaries and a replica', async () => {
+    const { frame, board } = await running()
+    const ids = listServers(board.cards, 'db')
+    const servers = listServersForMenu(frame, ids).map(({ id, ...server }) => ({
+      ...server,
+      choices: [
+        { title: 'Crash', tool: 'crash', does: { commands: [{ kind: 'crash', node: id }] } },
+      ] as const,
+    }))
+    expect(servers[0]!.name).toMatch(/^db-s1-1, .*hottest/)
+    const [, ...single] = mergeChoices(servers).map(({ title }) => title.match(/db[\w-]+/)?.[0])
+    expect(single).toHaveLength(6)
+    expect(single).toEqual(expect.arrayContaining(['db-s1-1', 'db-s12-1', 'db-s1-2']))
+  })
+
+  test('names a shard by the real ones that it stands for', () => {
+    const shards = listShards(start(designOf(LARGE)).nodes)
+    expect(shards[0]!.name).toBe('shard 1 of db')
+    expect(sum(shards, ({ name }) => Number(name.match(/(\d+) shards/)?.[1] ?? 1))).toBe(200)
+  })
+
   test('has consumers that work', async () => {
     expect(Number.parseInt((await running()).board.cards.get('worker')!.load, 10)).toBeGreaterThan(20)
   })
@@ -125,6 +156,28 @@ test('a trace shows the wait behind the crowd as a queue wait, and adds up', asy
   expect(lengthUs('waits', 'db') / 100_000).toBeCloseTo(1, 0)
   expect((lengthUs('waits') + lengthUs('works')) / (request!.endedUs! - request!.fromUs)).toBeCloseTo(1, 0)
   expect(shares[0]!.what).toContain('db')
+})
+
+test('a typical request has the usual outcome, even if the failures have the median latency', async () => {
+  const isTypicalHarmed = async (failingPerS: number) => {
+    const text = `fast: users [rate=40/s]; failing: users [rate=${failingPerS}/s]; slow: users [rate=40/s]
+      a: service [service-time=1ms, distribution=constant]; b: service [workers=20, service-time=90ms]
+      c: service [workers=20, service-time=80ms, distribution=constant]
+      fast -> a; failing -> b [timeout=10ms]; slow -> c`
+    const { recording, end, explainer } = await open(text, 1, 1.5)
+    return explainer.request(recording, 'typical', end).request!.isHarmed
+  }
+  expect([await isTypicalHarmed(40), await isTypicalHarmed(200)]).toEqual([false, true])
+})
+
+test('queues that overflow first at the hottest shard and then at others are one cause', () => {
+  const world = start(
+    designOf(`sample 1:10000; users: users [rate=10M/s, keys=1B]
+      db: database [shards=1000, workers=8, service-time=0.4ms]; users -> db`),
+  )
+  world.advanceTo(S)
+  const { explanation } = measureOutcome(sim, world).outcome.harms[0]!
+  expect(explanation!.match(/\bdb\d*/g)).toEqual(['db'])
 })
 
 test('totals weight each request by the factor of its time', () => {
