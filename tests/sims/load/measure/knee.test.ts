@@ -11,7 +11,9 @@ import { tries } from '../../../effort.ts'
 import { designOf, measureLoad } from '../sampling/measure.ts'
 
 const scenario = sim.scenarios.find(({ id }) => id === 'load/own')!
-const documentWith = (line: string) => ({ ...stockDocument({ sim, scenario }), v: 3 as const, line })
+// The scenario's own design would take precedence over the line.
+const { design: _, ...stock } = stockDocument({ sim, scenario })
+const documentWith = (line: string) => ({ ...stock, v: 3 as const, line })
 
 test('the component with the least capacity is the bottleneck', () => {
   const knee = findKnee([sim], documentWith('users(60/s) -> web(2 workers, 200/s) -> db(2 workers, 100/s)'))!
