@@ -62,7 +62,7 @@ test.each([
     'too many servers',
     {
       ...design,
-      components: design.components.map((each) => (each.name === 'api' ? { ...each, count: 5000 } : each)),
+      components: design.components.map((each) => (each.name === 'api' ? { ...each, count: 500_000 } : each)),
     },
     /servers|nodes/,
   ],

@@ -2,6 +2,8 @@
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { SIMS } from '../../src/app/registry.ts'
+import { readDocument } from '../../src/document/document.ts'
 import { listLines } from '../../src/lab/explain/account/picture.ts'
 import { runExperiment } from '../experiments/experiment.ts'
 import { open, openDocument, play } from '../lab/explain/account/runs.ts'
@@ -13,7 +15,7 @@ async function describeRun(session, options = {}) {
 
 function runFile(name, ms) {
   const document = JSON.parse(readFileSync(new URL(`testdata/${name}.run.json`, import.meta.url), 'utf8'))
-  return describeRun(play(openDocument({ ...document, marks: [] }), String(ms)))
+  return describeRun(play(openDocument(readDocument({ ...document, marks: [] }, SIMS).document), String(ms)))
 }
 
 async function runDesign(statements, steps, options = {}) {

@@ -20,7 +20,8 @@ export function open(name: string, { line, seed, settings, sims = SIMS }: Setup 
   const scenario = sim.scenarios.find(({ id }) => id === name || id === `${name}/own`)!
   const stock = { ...stockDocument({ sim, scenario }), seed: seed ?? scenario.seed }
   const isDesign = line !== undefined && sim.designs !== undefined
-  const session = openDocument(isDesign ? { ...stock, v: 5, line, grammar: 2 } : stock, sims)
+  const { design: _, ...withoutDesign } = stock
+  const session = openDocument(isDesign ? { ...withoutDesign, v: 5, line, grammar: 2 } : stock, sims)
   if (line !== undefined && !isDesign) session.setLine(line)
   if (settings !== undefined) session.setAtStart({ settings })
   return checked(session)

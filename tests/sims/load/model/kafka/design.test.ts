@@ -58,7 +58,7 @@ test.each([
   ['* 2 [min-insync-replicas=3]', 'needs 3 brokers'],
   ['[acks=1, idempotence]', 'needs acks=all'],
   ['[managed, brokers=3]', 'has no brokers'],
-  ['[partitions=500]', 'the limit with brokers is 200'],
+  ['[partitions=50000]', '10000'],
   ['[acks=0]', 'acks value'],
   ['* 13', '12'],
 ])('kafka %s is refused', (options, error) => {
