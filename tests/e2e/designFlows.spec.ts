@@ -145,6 +145,7 @@ test('the panels show what decides a result, and a problem offers its fix', asyn
   await component(page, 'db').click()
   await fill(page, 'Name', '注文 <DB>')
   await fill(page, 'Service time', '3ms')
+  await expect.poll(() => designOf(page)).toContain('3ms')
   const typed = await designOf(page)
   await page.getByLabel('Product').selectOption('dynamodb')
   await expect(panel).toContainText(findProduct('dynamodb')!.note)

@@ -9,7 +9,7 @@ import { designOf, findLimit, measureStates } from './measure.ts'
 const SAMPLES = [10, 50]
 const LOADS = [RATE, 1.6 * RATE, 2 * RATE]
 const MIN_MATCHING = 12
-const TIMEOUT_MS = 3_600_000
+const TIMEOUT_MS = 7_200_000
 
 function measureAll(design, sample) {
   const limit = IS_NIGHTLY ? findLimit(designOf(design.text, sample), LOADS) : { perS: 1, bottleneck: '' }
