@@ -41,7 +41,7 @@ test('--json lists components and notices', async () => {
     'run',
     'load',
     '--cluster',
-    'users(300/s, evenly) -> api -> kafka -> worker',
+    'users(300/s, evenly) -> api(4 workers, 20ms) -> kafka -> worker',
     '--until',
     '2s',
     '--json',

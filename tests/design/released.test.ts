@@ -61,7 +61,7 @@ test('each resolved and stored design compiles or is refused as released, apart 
 /** `--cluster` now imports a design. As the changelog says, a link repeats the run that the frozen grammars gave. */
 function upgrade(args: readonly string[]): readonly string[] {
   const [command, , , text, ...options] = args
-  if (command !== 'run') return args
+  if (command !== 'run' && command !== 'verify') return args
   const at = options.indexOf('--grammar')
   const link = `#/load/own?line=${encodeURIComponent(text)}&grammar=${at < 0 ? 2 : options[at + 1]}&dice=2`
   return [command, link, ...(at < 0 ? options : options.toSpliced(at, 2))]

@@ -93,7 +93,7 @@ test.each([
   [edit.renameComponent(BASE, 'db', 'API'), 'The name API is taken'],
   [edit.connect(BASE, 'api', 'users'), 'users send requests and take no calls'],
   [edit.connect(BASE, 'api', 'db'), 'api already calls db'],
-  [edit.setOption(BASE, 'api', 'workers', 0), 'Workers must be between 1 and 10000'],
+  [edit.setOption(BASE, 'api', 'workers', 0), 'Workers must be between 1 and 10M'],
   [edit.setOption(BASE, 'db', 'replicas', 2), 'db has no option “replicas”'],
   [edit.setRegions(BASE, 'lb', ['eu', 'us']), 'lb needs 2 servers to be in 2 regions'],
 ])('edit %# is refused with a reason', (edited, error) => {

@@ -17,7 +17,7 @@ const S = 1_000_000
 
 function specOf(line: string): WorldSpec {
   const scenario = sim.scenarios.find(({ id }) => id === 'load/own')!
-  const document = { ...stockDocument({ sim, scenario }), v: 3 as const, line }
+  const document = { ...stockDocument({ sim, scenario }), v: 3 as const, line, design: undefined }
   return specOfRun(scenarioOf([sim], document), document)
 }
 

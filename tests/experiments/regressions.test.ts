@@ -125,7 +125,7 @@ test('Kafka’s last state is the one that lasts', async () => {
 })
 
 test.each([
-  ['users (30 rps, 50% writes) -> api -> cassandra x3', 'cassandra-1'],
+  ['users (30 rps, 50% writes) -> api (20ms) -> cassandra x3 (10ms)', 'cassandra-1'],
   ['users (30 rps) -> haproxy -> api x3 -> s3', 'api1'],
 ])('in %s, the reason names the crashed server that a request waited for', async (text, node) => {
   const lab = createLocalLab(SIMS)

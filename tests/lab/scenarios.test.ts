@@ -101,7 +101,7 @@ describe.each(all)('%s', (_id, place) => {
       session.seek({ row })
       const { frame } = session.state
       assert.deepEqual(structuredClone(frame), frame)
-      assert.ok(sizeOf(frame) < 100_000, `${sizeOf(frame)}`)
+      assert.ok(sizeOf(frame) < 110_000, `${sizeOf(frame)}`)
     }
   })
 

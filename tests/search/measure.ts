@@ -30,7 +30,7 @@ export interface Measurement {
 }
 
 export function documentOf(scenario: string, settings: Settings = {}, line?: string): RunDocument {
-  return { ...stockDocument(findPlace(SIMS, scenario)!), settings, ...(line && { line }) }
+  return { ...stockDocument(findPlace(SIMS, scenario)!), settings, ...(line && { line, design: undefined }) }
 }
 
 function configuration(name: string, scenario: string, settings: Settings, target: TargetId) {

@@ -10,8 +10,8 @@ import {
   usersPlan,
 } from '../../../src/design/plan.ts'
 import type { StreamPlan } from '../../../src/design/stream.ts'
-import type { Plan, ScenarioNode } from '../../../src/kit/index.ts'
-import { MS, S } from '../../../src/kit/util/time.ts'
+import { MS, type Plan, type ScenarioNode } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { chooseKeyGroups } from '../model/sampling/keys.ts'
 import { isReplicated, listNodes } from './databases.ts'
 import { isAutoscaled, roundTripUs, type Wired } from './defaults.ts'

@@ -2,8 +2,9 @@
 // what a request would find now.
 
 import { type BoxPlan, boxPlan } from '../../../src/design/plan.ts'
-import { formatEstimate, MS } from '../../../src/kit/index.ts'
+import { MS } from '../../../src/kit/index.ts'
 import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
+import { formatEstimate } from '../../../src/kit/util/estimate.ts'
 import { admit, freshLimiter, type Limiter, type LimitRule, windowOf } from '../model/limits/limiter.ts'
 import { isCountedElsewhere } from '../model/limits/limits.ts'
 import { scaleLimit } from '../model/sampling/limits.ts'

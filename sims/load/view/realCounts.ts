@@ -1,7 +1,8 @@
 // Shows what a node has counted as a real number. A run that simulates everything shows its counts exactly.
 
 import { boxPlan } from '../../../src/design/plan.ts'
-import { formatEstimate, pluralize } from '../../../src/kit/index.ts'
+import { pluralize } from '../../../src/kit/index.ts'
+import { formatEstimate } from '../../../src/kit/util/estimate.ts'
 import { countPartitions } from '../measure/sampling.ts'
 import { isServer } from '../model/roles.ts'
 import { crowdWeightOf, sampleOf } from '../model/sampling/weight.ts'

@@ -7,8 +7,8 @@ import {
   incidentsAt,
   type OutcomeView,
   pluralize,
-  roundEstimate,
 } from '../../../../src/kit/index.ts'
+import { roundEstimate } from '../../../../src/kit/util/estimate.ts'
 import { isQueue } from '../../model/roles.ts'
 import type { LoadSystem, NodeView } from '../../system.ts'
 import { findPeakBacklog, findWaitLimitUs, OLD_JOB_US } from '../ledger/backlog.ts'

@@ -34,5 +34,7 @@ test.each([
 
 test('a fault makes way for another in its place', () => {
   const slow = (syncUs: number): Command => ({ kind: 'slowDisk', ...n1, syncUs })
-  expect(faultSpans(list(slow(1), slow(2)), 1_000_000).map(({ untilUs }) => untilUs)).toEqual([200_000, null])
+  expect(
+    faultSpans(findPlace(SIMS, 'raft/own'), list(slow(1), slow(2)), 1_000_000).map(({ untilUs }) => untilUs),
+  ).toEqual([200_000, null])
 })

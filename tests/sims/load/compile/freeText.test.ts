@@ -8,7 +8,7 @@ import { resolveDesign } from '../../../../sims/load/compile/legacy/resolve.ts'
 import type { Design } from '../../../../src/design/design.ts'
 import { completeDesign } from '../../../../src/design/legacy/grammar2/complete.ts'
 import { parseDesign } from '../../../../src/design/legacy/grammar2/parse.ts'
-import { withOldCapacities } from '../../../../src/design/migrate.ts'
+import { keepUnsampled, withOldCapacities } from '../../../../src/design/migrate.ts'
 import { findProduct } from '../../../../src/design/products/catalog.ts'
 import { listNamedProducts } from '../../../../src/design/products/names.ts'
 import { checkDesign } from '../../../../src/design/schema.ts'
@@ -54,7 +54,7 @@ test('every other released design is uncorrected, and imports with the same node
   expect(others.length).toBeGreaterThan(0.6 * sampled.length)
   for (const { text, design } of others)
     expect(
-      need(compileDesign(withoutFailoverTimes(asReleased(withOldCapacities(design)))).nodes),
+      need(compileDesign(withoutFailoverTimes(asReleased(keepUnsampled(withOldCapacities(design))))).nodes),
       text,
     ).toEqual(nodesOf(text))
 }, 120_000)
