@@ -249,7 +249,7 @@ test('a draft of any size can be drawn', async () => {
     'Grow',
   )
   const { cards } = arrange(editor.store.get().board!)
-  expect(cards.map(({ title }) => title)).toEqual(['users', 'api ×900000', 'db, 400 shards'])
+  expect(cards.map(({ title }) => title)).toEqual(['users', 'api ×900,000', 'db, 400 shards'])
 })
 
 test.each([
